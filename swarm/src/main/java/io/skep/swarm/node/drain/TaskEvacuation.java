@@ -42,7 +42,10 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     public static final String LOSS_ADVICE =
             "Change the restart policy and apply that first, or accept the loss with `skep drain -force HOST`";
 
-    /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
+    /**
+     * Drains the node, and returns the services whose tasks cannot be scheduled on another node. If there is one, the others are not
+     * awaited for long. They may need it, as an application needs its database, and then cannot start until the node is back.
+     */
     List<ReplicaStatus> evacuate(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
         // Undo any surge that an interrupted run left behind.
@@ -53,11 +56,14 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
         }
         setAvailability(context, nodeId, "drain");
         extraTasks.scaleDown(context);
-        return new ReplicaWaiter(context, drainReason)
-                .awaitAll(
-                        address.label() + ": the node's tasks did not move to other nodes",
-                        status -> status.runningOn(nodeId) == 0
-                                && status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status));
+        return new ReplicaWaiter(context, drainReason, /* endsAtFirstUnschedulable= */ true)
+                        .awaitAll(
+                                address.label() + ": the node's tasks did not move to other nodes",
+                                status -> status.runningOn(nodeId) == 0
+                                        && status.runningElsewhere(nodeId) >= snapshot.requiredTasks(status))
+                        .stream()
+                        .filter(service -> service.schedulingError().isPresent())
+                        .toList();
     }
 
     /** Returns a message for each service that would permanently lose tasks if the node were drained. */
@@ -135,7 +141,8 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
      */
     private void awaitSurge(ApplyContext context, String nodeId, PreDrainSnapshot snapshot)
             throws RemoteException, InterruptedException {
-        List<ReplicaStatus> unschedulable = new ReplicaWaiter(context, drainReason)
+        List<ReplicaStatus> unschedulable = new ReplicaWaiter(
+                        context, drainReason, /* endsAtFirstUnschedulable= */ false)
                 .awaitAll(
                         address.label() + ": the replacements for the node's tasks did not start",
                         status -> !status.surges().containsKey(nodeId)
@@ -270,10 +277,13 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
 
         private final ApplyContext context;
         private final DrainReason drainReason;
-        /** Since when every service that is still awaited has had a scheduling error; empty if that is not the case. */
+        private final boolean endsAtFirstUnschedulable;
+
+        /** Since when the services that are still awaited have had scheduling errors; empty if that is not the case. */
         private Optional<Instant> unschedulableSince = Optional.empty();
 
-        ReplicaWaiter(ApplyContext context, DrainReason drainReason) {
+        ReplicaWaiter(ApplyContext context, DrainReason drainReason, boolean endsAtFirstUnschedulable) {
+            this.endsAtFirstUnschedulable = endsAtFirstUnschedulable;
             this.context = context;
             this.drainReason = drainReason;
         }
@@ -307,9 +317,10 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                             .filter(condition.negate())
                             .toList();
 
-            boolean unschedulable = !pending.isEmpty()
-                    && pending.stream()
-                            .allMatch(service -> service.schedulingError().isPresent());
+            long withoutNode = pending.stream()
+                    .filter(service -> service.schedulingError().isPresent())
+                    .count();
+            boolean unschedulable = withoutNode > 0 && (endsAtFirstUnschedulable || withoutNode == pending.size());
             unschedulableSince =
                     unschedulable ? unschedulableSince.or(() -> Optional.of(context.now())) : Optional.empty();
             return pending;

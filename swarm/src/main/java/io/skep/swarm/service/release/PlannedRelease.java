@@ -31,10 +31,13 @@ import java.util.stream.Collectors;
  *
  * @param subject the {@link ReleaseSubject}, as text
  * @param services the names of the services to keep; none if the running release is not whole, and an earlier one stays kept
+ * @param carried those of them that a rolled-back release had changed. They are kept as the release before that had them, even
+ *     if the rollback was cut short.
  * @param keptAs the name of the config that keeps them
  * @param outputs the service's new {@link ReleaseMark}
  */
-public record PlannedRelease(String subject, List<String> services, String keptAs, Entries outputs) {
+public record PlannedRelease(
+        String subject, List<String> services, List<String> carried, String keptAs, Entries outputs) {
     private static final SpecReader<PlannedRelease> READER = SpecReader.of(PlannedRelease.class);
 
     /** With the prefix, the number and the digest, a config's name has at most the 64 characters that Swarm allows. */
@@ -59,6 +62,11 @@ public record PlannedRelease(String subject, List<String> services, String keptA
         return Entries.NONE
                 .with("subject", Values.text(subject.toString()))
                 .with("services", Values.texts(services))
+                .with(
+                        "carried",
+                        Values.texts(state.changedByRolledBackRelease().stream()
+                                .map(ReleaseState.Member::name)
+                                .toList()))
                 .with("kept_as", Values.text(configName(state, mark)))
                 .with("outputs", mark.toOutputs());
     }
@@ -94,12 +102,16 @@ public record PlannedRelease(String subject, List<String> services, String keptA
         return state.isHeld() && state.services().stream().anyMatch(service -> context.isHeld(service.address()));
     }
 
-    /** A rollback leaves a service where it runs, so a change of its placement is no release. */
+    /**
+     * A rollback leaves a service's placement and restart policy as they are, so their changes are no release. {@code adapt} chooses
+     * that policy by the number of replicas.
+     */
     static boolean changesTasks(List<Difference> differences) {
         return differences.stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
-                .anyMatch(attribute ->
-                        !ServiceSchema.leavesTasksAlone(attribute) && !ServiceSchema.isPlacement(attribute));
+                .anyMatch(attribute -> !ServiceSchema.leavesTasksAlone(attribute)
+                        && !ServiceSchema.isPlacement(attribute)
+                        && !attribute.equals("restart"));
     }
 
     /** The numbers start again if the services that had them are removed. The digest keeps the name from repeating then. */
@@ -127,10 +139,12 @@ public record PlannedRelease(String subject, List<String> services, String keptA
         if (!keepsRunningRelease()) {
             return;
         }
+        Map<String, SwarmService> earlier = carriedServices(manager, context);
         List<SwarmService> running = new ArrayList<>();
         for (String name : services) {
             SwarmService.named(manager, name)
                     .filter(service -> !OneShot.hasCompleted(service))
+                    .map(service -> earlier.getOrDefault(name, service))
                     .ifPresent(running::add);
         }
         try {
@@ -148,5 +162,18 @@ public record PlannedRelease(String subject, List<String> services, String keptA
                 throw error;
             }
         }
+    }
+
+    private Map<String, SwarmService> carriedServices(EngineApi manager, ApplyContext context)
+            throws RemoteException, InterruptedException {
+        Map<String, SwarmService> earlier = new HashMap<>();
+        for (KeptRelease kept :
+                carried.isEmpty() ? List.<KeptRelease>of() : KeptRelease.list(manager, context.ownership())) {
+            if (kept.subject().equals(subject)) {
+                kept.services().forEach(service -> earlier.put(service.name(), service));
+            }
+        }
+        earlier.keySet().retainAll(carried);
+        return earlier;
     }
 }

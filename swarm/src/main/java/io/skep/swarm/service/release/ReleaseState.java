@@ -140,7 +140,16 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                 .toList();
     }
 
-    /** Returns the mark of an attempt that changes these services. */
+    /** Returns the services that the latest release had begun to change, if a rollback has followed it. */
+    List<Member> changedByRolledBackRelease() {
+        ReleaseMark latest = latest();
+        return services.stream()
+                .filter(service ->
+                        latest.rolledBack() && (service.mark.number() >= latest.since() || service.isPending))
+                .toList();
+    }
+
+    /** Returns the mark of an attempt that changes these services. After a rollback it begins a release, which keeps what has changed since. */
     ReleaseMark nextAttempt(List<Address> changed) {
         long number = latest().number() + 1;
         List<String> awaited = changed.stream().map(Address::toString).toList();
@@ -150,7 +159,7 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                 .toList();
         return new ReleaseMark(
                 number,
-                isWhole() ? number : latest().since(),
+                isWhole() || latest().rolledBack() ? number : latest().since(),
                 awaited,
                 ids,
                 /* rolledBack= */ false,

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.release;
 
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
@@ -16,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The way of one service back to a kept release. Its containers, ports and labels go back. How many tasks it has, where they run
- * and how they are updated stay as they are, because hosts and volumes may have changed since.
+ * and how they are updated and restarted stay as they are, because hosts and volumes may have changed since.
  */
 public record ServiceRollback(SwarmService running, SwarmService kept) {
 
@@ -25,6 +26,7 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
         ObjectNode spec = (ObjectNode) running.spec().deepCopy();
         ObjectNode template = (ObjectNode) kept.template().json().deepCopy();
         copy(running.template().json(), template, "ForceUpdate");
+        copy(running.template().json(), template, "RestartPolicy");
         copy(running.template().json(), template, "Placement");
         if (template.get("Placement") instanceof ObjectNode placement) {
             // The platforms are those of the image.
@@ -35,6 +37,7 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
         ObjectNode labels = spec.withObjectProperty("Labels");
         labels.remove(OwnerLabels.userLabels(running.labels()).entries().keySet());
         OwnerLabels.userLabels(kept.labels()).entries().keySet().forEach(label -> copy(kept.labels(), labels, label));
+        copy(running.labels(), labels, OneShot.CANDIDATE_LABEL);
         return spec;
     }
 

@@ -128,8 +128,7 @@ class DrainForUpgradeTest extends DrainFixture {
 
         fleet.context.run(drainSteps(B, "start-first"));
 
-        assertThat(fleet.context.lines())
-                .anyMatch(line -> line.contains("web runs 0 of 1 tasks") && line.contains("until b is back"));
+        assertThat(fleet.context.lines()).anyMatch(line -> line.contains("service web is down until b is back"));
         fleet.context.run(
                 List.of(new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, "10s")));
         assertThat(runningTaskNodes(fleet)).containsExactly(id(fleet, B));

@@ -199,7 +199,8 @@ class PlanImpactTest extends FleetFixture {
                         .replace("node.role==worker", "node.role!=manager")
                         .replace("\"admin:1\"", "\"admin:1\"\nmode = \"global\"")))
                 .contains("""
-                        Will keep serving: web (rolling update; with fewer tasks meanwhile)
+                        Will keep serving, unless it needs what is down:
+                          web (rolling update; with fewer tasks meanwhile)
                         May be down: db (briefly, if it has to move to another node)
                         WILL BE DOWN: admin (until created again)
                         """);

@@ -91,6 +91,19 @@ class ServiceOutlookTest extends FleetFixture {
     }
 
     @Test
+    void a_drain_does_not_wait_for_a_service_that_needs_the_one_that_is_down() throws IOException {
+        deploy(THREE_HOSTS, "none", ON_VOLUME);
+        write("web.hcl", "service \"web\" {\n image = \"web:1\"\n replicas = 3\n}");
+        succeed("apply", "-auto-approve");
+        swarm().staysUnhealthy("web:1");
+
+        assertThat(unwrappedOutput(0, "drain", "-force", "a"))
+                .contains(
+                        "Will keep serving, unless it needs what is down: web",
+                        "service app is down while a is drained");
+    }
+
+    @Test
     void an_outage_is_told_although_the_same_plan_has_a_harmless_release() throws IOException {
         deploy(THREE_HOSTS, "none", START_FIRST);
 

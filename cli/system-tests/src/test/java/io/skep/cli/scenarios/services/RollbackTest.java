@@ -187,6 +187,35 @@ class RollbackTest extends FleetFixture {
     }
 
     @Test
+    void a_change_during_a_hold_survives_the_rollback_of_the_next_release() throws IOException {
+        editCompose("worker:1", "worker:2");
+        apply();
+        rollBack();
+        editCompose("db:1", "db:2");
+        apply();
+        editCompose("worker:2", "worker:3");
+        apply();
+
+        rollBack();
+
+        assertThat(images("worker", "db")).containsExactly("worker:1", "db:2");
+    }
+
+    @Test
+    void scaling_an_adapted_service_is_no_release() throws IOException {
+        edit("compose = \"compose.yaml\" }", "\n compose = \"compose.yaml\"\n adapt { version = 2 }\n}");
+        apply();
+        editCompose("worker:1", "worker:2");
+        apply();
+        editCompose("image: worker:2", "image: worker:2\n    deploy: { replicas: 0 }");
+        assertThat(apply()).contains("~ restart = {");
+
+        rollBack();
+
+        assertThat(images("worker")).containsExactly("worker:1");
+    }
+
+    @Test
     void a_release_that_converged_goes_back_with_its_variables_and_can_be_released_again() throws IOException {
         editCompose("\"off\"", "\"on\"");
         apply();

@@ -52,12 +52,15 @@ final class ServiceImpactView {
 
     /** Returns the topics from the best news to the worst, which then stands nearest to the question. */
     List<Topic> topics() {
+        List<Item> down = items(Availability.DOWN);
+        // skep cannot know which services need each other.
+        String serving = down.isEmpty() ? "Will keep serving" : "Will keep serving, unless it needs what is down";
         return List.of(
                 Topic.plain("Helper services that may restart or stop", named(helpers, "they serve no clients")),
                 Topic.plain("Jobs and idle services", items(Availability.NOT_SERVING)),
-                Topic.plain("Will keep serving", items(Availability.SERVING)),
+                Topic.plain(serving, items(Availability.SERVING)),
                 Topic.warning("May be down", items(Availability.MAY_BE_DOWN)),
-                Topic.warning("WILL BE DOWN", items(Availability.DOWN)),
+                Topic.warning("WILL BE DOWN", down),
                 Topic.warning("Will be stopped and removed", items(Availability.REMOVED)));
     }
 
