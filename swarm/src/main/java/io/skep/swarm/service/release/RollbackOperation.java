@@ -13,6 +13,7 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.OneShot;
@@ -185,7 +186,14 @@ public record RollbackOperation(
             }
             // A service that Swarm has rolled back needs no new task, but still has the status of a failed update.
             if (rollback.isNeeded() || rollback.running().hasFailedUpdate()) {
-                Entries spec = forWaiting(member.spec());
+                // The service keeps its present number of replicas.
+                Entries spec = forWaiting(member.spec())
+                        .with(
+                                "replicas",
+                                rollback.running()
+                                        .replicas()
+                                        .<Value>map(Values::number)
+                                        .orElse(Value.NOTHING));
                 if (ServiceSpec.of(spec).schedule().isPresent()) {
                     steps.add(new AwaitScheduledRun(member.address(), spec));
                 }

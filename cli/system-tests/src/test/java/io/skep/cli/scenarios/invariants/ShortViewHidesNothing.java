@@ -36,6 +36,7 @@ public final class ShortViewHidesNothing implements Invariant {
     private static final Pattern IDENTITY = Pattern.compile(" {6}- (name|image|host) += .* -> null");
     private static final Pattern MOUNTS = Pattern.compile("(?s)\n {6}- mount += .*?\n {8}]");
     private static final Pattern SOURCE = Pattern.compile("\\bsource += (\"[^\"]*\")");
+    private static final Pattern SIZE = Pattern.compile("\"(\\d+)([kmg])\"");
     private static final Pattern RANGE = Pattern.compile("(\\d+)\\.\\.(\\d+)");
 
     @Override
@@ -105,13 +106,16 @@ public final class ShortViewHidesNothing implements Invariant {
     }
 
     private static Optional<String> missingLine(Stream<String> lines, String shown) {
-        return lines.filter(
-                        line -> shown.lines().noneMatch(candidate -> standsFor(unaligned(candidate), unaligned(line))))
+        return lines.filter(line ->
+                        shown.lines().noneMatch(candidate -> standsFor(normalized(candidate), normalized(line))))
                 .findFirst();
     }
 
-    private static String unaligned(String line) {
-        return line.replaceFirst(" +=", " =");
+    /** Drops the alignment of the values, and gives sizes such as "2g" in bytes. */
+    private static String normalized(String line) {
+        return SIZE.matcher(line.replaceFirst(" +=", " ="))
+                .replaceAll(size ->
+                        Long.toString(Long.parseLong(size.group(1)) << (10 * ("kmg".indexOf(size.group(2)) + 1))));
     }
 
     private static Optional<String> missingOfDeletion(String full, String shown) {
