@@ -39,7 +39,7 @@ public record ExampleRunner(String example, Path directory, Map<String, String> 
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(succeed("plan")).contains(planSummary);
+        assertThat(succeed("plan", "-full")).contains(planSummary);
         assertThat(resourceCount.call()).isZero();
         Files.writeString(
                 directory.resolve("main.hcl"), keepOnlyHosts(Files.readString(directory.resolve("main.hcl"))));

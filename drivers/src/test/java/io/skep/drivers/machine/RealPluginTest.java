@@ -142,7 +142,7 @@ class RealPluginTest extends PoweredContract {
                         Duration.ofMinutes(10))
                 .run();
 
-        assertThat(plan.stdout()).as(plan.stderr()).contains("Plan: 10 to add");
+        assertThat(plan.stdout()).as(plan.stderr()).contains("Plan: 4 to add");
         assertThat(objects()).isZero();
     }
 

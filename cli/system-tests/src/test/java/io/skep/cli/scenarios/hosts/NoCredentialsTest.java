@@ -47,7 +47,7 @@ class NoCredentialsTest {
     void plan_succeeds_and_apply_reports_what_is_missing(String example, String expectedMessage) throws Exception {
         Files.copy(EXAMPLES.resolve(example).resolve("main.hcl"), directory.resolve("main.hcl"));
 
-        Result plan = run("plan");
+        Result plan = run("plan", "-full");
         Result apply = run("apply", "-auto-approve");
 
         assertThat(plan.exit()).as(plan.output()).isZero();
