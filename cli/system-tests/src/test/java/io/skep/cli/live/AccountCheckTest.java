@@ -86,7 +86,8 @@ class AccountCheckTest {
             assertThat(apply.output()).contains("Error: Cannot create host node-0", "image:read", "-skip-preflight");
         }
         assertThat(cloud.objects()).isZero();
-        assertThat(skep("apply", "-skip-preflight", "saved").output()).contains("1 failed");
+        assertThat(skep("apply", "-skip-preflight", "saved").output())
+                .contains("Create host node-0 (digitalocean): failed", "does not allow POST /droplets");
     }
 
     @Test
