@@ -22,6 +22,7 @@ class EverydayScreensTest {
     private static final int TWO_SCREENS = 50;
 
     private static final String COMPOSE = """
+            name: shop
             services:
               web:
                 image: ghcr.io/acme/shop:1.4
@@ -77,7 +78,6 @@ class EverydayScreensTest {
     private void upgradeEngines() throws Exception {
         edit("topology.hcl", "27.5", "28.5");
         edit("compose.yaml", "shop:1.5", "shop:1.4");
-        approve(0, "apply", "-target=stack.shop");
         List<String> upgrade = approve(0, "apply");
         assertThat(upgrade).hasSizeLessThanOrEqualTo(TWO_SCREENS);
         assertThat(String.join("\n", upgrade))

@@ -27,7 +27,9 @@ class ProviderExampleTest {
         String printed = project.apply();
         String token = project.run(0, "output", "-raw", "api_token").strip();
         assertThat(token).hasSize(32);
-        assertThat(printed).contains("15 added").doesNotContain(token, "PRIVATE KEY");
+        assertThat(printed).contains("11 added").doesNotContain(token, "PRIVATE KEY");
+        // The state also has each host's engine and node.
+        assertThat(project.run(0, "state", "list").split("\\s+")).hasSize(15);
         assertThat(directory.resolve("web.crt")).content().startsWith("-----BEGIN CERTIFICATE-----");
 
         String plan = directory.resolve("next.plan").toString();
