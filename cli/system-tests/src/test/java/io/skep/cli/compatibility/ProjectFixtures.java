@@ -24,6 +24,8 @@ final class ProjectFixtures {
               default = 2
             }
 
+            variable "tag" { default = "1.27" }
+
             host "manager" {
               driver "simulated" {}
               engine { version = "28.5" }
@@ -31,7 +33,7 @@ final class ProjectFixtures {
             }
 
             service "web" {
-              image    = "nginx:1.27"
+              image    = "nginx:${var.tag}"
               replicas = var.replicas
             }
 

@@ -42,6 +42,11 @@ final class RecordRelease {
             "drain -json worker",
             "activate -json worker",
             "rebalance -json -auto-approve",
+            "run -json -service=web -- no-such-program # exit 127",
+            "restart -json -auto-approve -service=web",
+            "apply -json -auto-approve -var=tag=1.28",
+            "rollback -json -auto-approve web",
+            "rollback -json -auto-approve -lift web",
             "volume backup -json db",
             "volume drill -json db",
             "volume list -json",
@@ -81,6 +86,7 @@ final class RecordRelease {
         MachineStoreFixture.write(fixtures.resolve("machine"));
         ProviderFixture.write(fixtures.resolve("provider"), scratch);
         TakeoverFixtures.write(fixtures);
+        RollbackFixtures.write(fixtures);
         pack(release, fixtures);
 
         write(release, "json-output", jsonOutput(release.fixture("json", scratch)));

@@ -24,6 +24,9 @@ record Release(Path directory) {
     /** The {@code @MethodSource} for the formats that 0.4.0 introduced. */
     static final String SINCE_0_4 = "io.skep.cli.compatibility.Release#sinceFourth";
 
+    /** The {@code @MethodSource} for the formats that 0.7.0 introduced. */
+    static final String SINCE_0_7 = "io.skep.cli.compatibility.Release#sinceSeventh";
+
     /** The {@code @MethodSource} for a test that needs a fixture, but not that of each release. */
     static final String FIRST = "io.skep.cli.compatibility.Release#first";
 
@@ -41,6 +44,10 @@ record Release(Path directory) {
 
     static List<Release> sinceFourth() throws IOException, URISyntaxException {
         return all().stream().skip(3).toList();
+    }
+
+    static List<Release> sinceSeventh() throws IOException, URISyntaxException {
+        return all().stream().skip(6).toList();
     }
 
     static List<Release> all() throws IOException, URISyntaxException {
