@@ -128,11 +128,11 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
         } else if (started.isEmpty()) {
             event = Happening.STOPPED;
             details = ": " + tasks + stopped + where;
-        } else if (to.containsAll(from)) {
+        } else if (to.equals(from)) {
             event = Happening.RESTARTED;
             details = ": " + tasks + " restarted" + where + repeats(service, ended);
         } else {
-            event = Happening.MOVED;
+            event = to.containsAll(from) ? Happening.RESTARTED : Happening.MOVED;
             details = ": " + tasks + stopped + where + ", and " + started.size() + " started on "
                     + Wording.list(to, MAX_NAMES) + repeats(service, ended);
         }

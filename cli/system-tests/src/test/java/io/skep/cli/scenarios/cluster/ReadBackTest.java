@@ -101,6 +101,14 @@ class ReadBackTest extends FleetFixture {
     }
 
     @Test
+    void a_task_that_starts_on_a_further_host_is_not_said_to_have_restarted_in_place() throws IOException {
+        edit("constraints = [\"node.role==manager\"]", "max_per_node = 1");
+        edit("nginx:1.27", "nginx:1.28");
+
+        assertThat(succeed("apply", "-auto-approve")).contains("service web: 2 tasks stopped on a, and 2 started on a");
+    }
+
+    @Test
     void a_restart_whose_declaration_is_taken_out_exceeds_the_impact() throws IOException {
         edit("engine { } # c", NEW_LOG_DRIVER);
         savePlanWithout(Effect.RestartsEngine.class);
