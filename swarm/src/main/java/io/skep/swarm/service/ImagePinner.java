@@ -265,7 +265,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                                 + ". Tasks start only on nodes that already have the image.")
                 .withHint(
                         ServiceSpec.of(desired.spec()).isInStack()
-                                ? "Correct the image's name, or add an archive that has the image to the engines' preload."
+                                ? "Check the registry and the image's name, or add an archive that has the image to the engines' preload."
                                 : "If the nodes already have the image, set resolve_image = \"never\".");
     }
 

@@ -186,7 +186,7 @@ public final class ServiceWarnings {
                     "The registry is unreachable, denies access or does not have the image, so skep cannot pin it"
                             + " to a digest. The swarm gets the name as written, and tasks start only on nodes that already"
                             + " have the image. If it is certain that neither the registry nor such a node has it, skep refuses instead.",
-                    "Correct the name, or run `docker login`. If the nodes already have the image, set"
+                    "Check the registry and the image's name, or run `docker login`. If the nodes already have the image, set"
                             + " `resolve_image = \"never\"`, or add its archive to the engines' `preload`.")
             .outsidePlans();
 
