@@ -24,7 +24,9 @@ record ReleaseProblems(HealthInputs inputs) {
         List<Problem> problems = new ArrayList<>();
         for (ReleaseState release : ReleaseState.allOf(inputs.state())) {
             HalfRelease half = new HalfRelease(release, this::wasRolledBackBySwarm);
-            if (release.isHeld()) {
+            if (!release.notRestored().isEmpty()) {
+                problems.add(unfinishedRollback(release));
+            } else if (release.isHeld()) {
                 problems.add(held(release.subject()));
             } else if (half.isMixed()) {
                 problems.add(Problem.warning(
@@ -76,6 +78,17 @@ record ReleaseProblems(HealthInputs inputs) {
                 .flatMap(release -> release.services().stream())
                 .map(ReleaseState.Member::address)
                 .collect(Collectors.toSet());
+    }
+
+    private static Problem unfinishedRollback(ReleaseState release) {
+        List<String> names =
+                release.notRestored().stream().map(ReleaseState.Member::name).toList();
+        return Problem.warning(
+                "release",
+                subjectOf(release.subject()),
+                "The rollback of " + release.subject() + " has not finished",
+                String.join(", ", names) + " may still have the later release",
+                List.of(release.subject().rollback()));
     }
 
     private static Problem held(ReleaseSubject subject) {

@@ -1,5 +1,6 @@
 package io.skep.swarm.service.release;
 
+import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -16,9 +17,17 @@ import java.util.List;
  *     mark, although it has nothing older than this attempt.
  * @param rolledBack whether a rollback has taken the service back
  * @param lifted whether the user has lifted that rollback's hold
+ * @param restoring the addresses of the services whose tasks the rollback replaces. A service leaves the list of its own mark when
+ *     it has converged, so the marks tell a rollback that has ended from one that was interrupted.
  */
 public record ReleaseMark(
-        long number, long since, List<String> awaited, List<String> awaitedIds, boolean rolledBack, boolean lifted) {
+        long number,
+        long since,
+        List<String> awaited,
+        List<String> awaitedIds,
+        boolean rolledBack,
+        boolean lifted,
+        List<String> restoring) {
     private static final String OUTPUT = "release";
     private static final SpecReader<ReleaseMark> READER = SpecReader.of(ReleaseMark.class);
 
@@ -35,7 +44,8 @@ public record ReleaseMark(
                 .with("awaited", Values.texts(awaited))
                 .with("awaited_ids", Values.texts(awaitedIds))
                 .with("rolled_back", Values.bool(rolledBack))
-                .with("lifted", Values.bool(lifted));
+                .with("lifted", Values.bool(lifted))
+                .with("restoring", Values.texts(restoring));
         return Entries.NONE.with(OUTPUT, mark);
     }
 
@@ -50,6 +60,22 @@ public record ReleaseMark(
     }
 
     ReleaseMark withLifted() {
-        return new ReleaseMark(number, since, awaited, awaitedIds, rolledBack, /* lifted= */ true);
+        return new ReleaseMark(number, since, awaited, awaitedIds, rolledBack, /* lifted= */ true, restoring);
+    }
+
+    ReleaseMark withRestoring(List<String> services) {
+        return new ReleaseMark(number, since, awaited, awaitedIds, rolledBack, lifted, services);
+    }
+
+    /** Returns the mark of a service that has converged with the earlier release. */
+    ReleaseMark withRestored(Address service) {
+        return withRestoring(restoring.stream()
+                .filter(address -> !address.equals(service.toString()))
+                .toList());
+    }
+
+    /** Returns whether this mark of a service says that the given rollback has taken it all the way back. */
+    boolean endsRollback(long rollback, Address service) {
+        return number == rollback && isHold() && !restoring.contains(service.toString());
     }
 }

@@ -111,6 +111,20 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
         return latest().isHold();
     }
 
+    /** Returns the services that a rollback holds, but was interrupted or has failed before they had converged. */
+    public List<Member> notRestored() {
+        long rollback = latest().number();
+        Set<String> restoring = services.stream()
+                .map(Member::mark)
+                .filter(mark -> mark.number() == rollback && mark.isHold())
+                .flatMap(mark -> mark.restoring().stream())
+                .collect(Collectors.toSet());
+        return services.stream()
+                .filter(service -> restoring.contains(service.address.toString())
+                        && !service.mark.endsRollback(rollback, service.address))
+                .toList();
+    }
+
     /** Returns whether the latest release has begun and has not ended, and no rollback has followed it. */
     public boolean isUnfinished() {
         return latest().number() > 0 && !latest().rolledBack() && !isWhole();
@@ -163,7 +177,8 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                 awaited,
                 ids,
                 /* rolledBack= */ false,
-                /* lifted= */ false);
+                /* lifted= */ false,
+                /* restoring= */ List.of());
     }
 
     /** Returns the mark of a rollback. One that is repeated has the mark of the first. */
@@ -176,7 +191,8 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                     latest.awaited(),
                     latest.awaitedIds(),
                     /* rolledBack= */ true,
-                    /* lifted= */ false);
+                    /* lifted= */ false,
+                    /* restoring= */ List.of());
         }
         Set<String> begun = services.stream()
                 .filter(service -> service.mark.number() == latest.number()
@@ -193,6 +209,7 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services) {
                 neverReached,
                 latest.awaitedIds(),
                 /* rolledBack= */ true,
-                /* lifted= */ false);
+                /* lifted= */ false,
+                /* restoring= */ List.of());
     }
 }

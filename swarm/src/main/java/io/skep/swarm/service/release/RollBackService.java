@@ -50,7 +50,7 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
         if (ServiceSpec.of(spec).schedule().isEmpty()) {
             new ConvergeService(address, spec).await(context);
         }
-        return Entries.NONE;
+        return ReleaseMark.of(context.outputs(address)).withRestored(address).toOutputs();
     }
 
     @RequiresEffect(Effect.StopsTasks.class)

@@ -177,31 +177,39 @@ public record RollbackOperation(
 
     /** Returns one sequence for each service, so that they all go back at once. There is none if that has happened already. */
     public ChosenSteps steps() {
-        ReleaseMark mark = state.rollbackMark();
+        List<String> restoring = services.entrySet().stream()
+                .filter(service -> needsUpdate(service.getValue()))
+                .map(service -> service.getKey().address().toString())
+                .toList();
+        ReleaseMark mark = state.rollbackMark().withRestoring(restoring);
         List<List<Step>> sequences = new ArrayList<>();
         services.forEach((member, rollback) -> {
             List<Step> steps = new ArrayList<>();
-            if (!member.mark().equals(mark)) {
+            if (needsUpdate(rollback) || !member.mark().endsRollback(mark.number(), member.address())) {
                 steps.add(new MarkRollback(member.address(), mark.toOutputs()));
             }
-            // A service that Swarm has rolled back needs no new task, but still has the status of a failed update.
-            if (rollback.isNeeded() || rollback.running().hasFailedUpdate()) {
-                // The service keeps its present number of replicas.
-                Entries spec = forWaiting(member.spec())
-                        .with(
-                                "replicas",
-                                rollback.running()
-                                        .replicas()
-                                        .<Value>map(Values::number)
-                                        .orElse(Value.NOTHING));
-                if (ServiceSpec.of(spec).schedule().isPresent()) {
-                    steps.add(new AwaitScheduledRun(member.address(), spec));
-                }
-                steps.add(new RollBackService(member.address(), keptId, spec, rollback.changesImage()));
+            if (needsUpdate(rollback)) {
+                steps.addAll(update(member, rollback));
             }
             sequences.add(steps);
         });
         return ChosenSteps.ofEach(sequences).withWarnings(warnings());
+    }
+
+    /** A service that Swarm has rolled back needs no new task, but still has the status of a failed update. */
+    private static boolean needsUpdate(ServiceRollback rollback) {
+        return rollback.isNeeded() || rollback.running().hasFailedUpdate();
+    }
+
+    private List<Step> update(Member member, ServiceRollback rollback) {
+        // The service keeps its present number of replicas.
+        Value replicas =
+                rollback.running().replicas().<Value>map(Values::number).orElse(Value.NOTHING);
+        Entries spec = forWaiting(member.spec()).with("replicas", replicas);
+        Step restore = new RollBackService(member.address(), keptId, spec, rollback.changesImage());
+        return ServiceSpec.of(spec).schedule().isPresent()
+                ? List.of(new AwaitScheduledRun(member.address(), spec), restore)
+                : List.of(restore);
     }
 
     private List<Diagnostic> warnings() {

@@ -120,11 +120,7 @@ public final class RollbackRules implements OrderRule {
                     .map(ReleaseState.Member::address)
                     .toList();
             if (release.isHeld() && services.stream().anyMatch(context::isHeld)) {
-                warnings.add(ServiceWarnings.RELEASE_HELD
-                        .about(services, "The " + release.subject() + " was rolled back, and this plan leaves it so.")
-                        .withHint(
-                                "A new version of a service that was rolled back is released as usual. A change of its replicas or placement waits, so scale it with `docker service scale` meanwhile.\nTo release the topology as it is, first run `skep rollback -lift "
-                                        + release.subject().name() + "`."));
+                warnings.add(holdNotice(release, services));
             }
         }
         for (StepGraph.Node node : graph.steps()) {
@@ -133,6 +129,21 @@ public final class RollbackRules implements OrderRule {
             }
         }
         return warnings;
+    }
+
+    private static Diagnostic holdNotice(ReleaseState release, List<Address> services) {
+        ReleaseSubject subject = release.subject();
+        String lift = "\nTo release the topology as it is, first run `skep rollback -lift " + subject.name() + "`.";
+        if (!release.notRestored().isEmpty()) {
+            return ServiceWarnings.RELEASE_HELD
+                    .about(services, "The rollback of " + subject + " has not finished, and this plan leaves it so.")
+                    .withHint("To finish it, run `skep rollback " + subject.name() + "` again." + lift);
+        }
+        return ServiceWarnings.RELEASE_HELD
+                .about(services, "The " + subject + " was rolled back, and this plan leaves it so.")
+                .withHint(
+                        "A new version of a service that was rolled back is released as usual. A change of its replicas or"
+                                + " placement waits, so scale it with `docker service scale` meanwhile." + lift);
     }
 
     private static Optional<Diagnostic> olderImageOnVolume(PlanContext context, Address service) {

@@ -112,6 +112,31 @@ class RollbackTest extends FleetFixture {
         assertThat(status()).doesNotContain("rolled back", "half done");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"web", "worker"})
+    void a_rollback_that_stops_half_way_is_not_called_done(String stuck) throws IOException {
+        editCompose("web:1", "web:2");
+        editCompose("worker:1", "worker:2");
+        apply();
+        swarm().lacks(stuck + ":1");
+
+        assertThat(skep.run("rollback", "shop", "-auto-approve", "-parallelism=1")
+                        .exit())
+                .isNotZero();
+
+        assertThat(status())
+                .contains("The rollback of stack shop has not finished", "rollback shop")
+                .containsPattern("shop_" + stuck + "[a-z_, ]* may still have the later release")
+                .doesNotContain("is rolled back");
+        assertThat(apply()).contains("The rollback of stack shop has not finished");
+
+        swarm().has(stuck + ":1");
+        rollBack();
+
+        assertThat(images("web", "worker")).containsExactly("web:1", "worker:1");
+        assertThat(status()).contains("The stack shop is rolled back").doesNotContain("not finished");
+    }
+
     @Test
     void a_hold_outlasts_scaling_and_changes_of_other_services() throws IOException {
         editCompose("worker:1", "worker:2");
