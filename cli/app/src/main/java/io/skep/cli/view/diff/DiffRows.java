@@ -92,8 +92,7 @@ public final class DiffRows {
         }
         boolean multiLine = !ValueLayout.fitsOneLine(before) || !ValueLayout.fitsOneLine(after);
         if (multiLine && ValueLayout.isList(before) && ValueLayout.isList(after)) {
-            List<DiffRow> rows =
-                    SequenceDiff.of(ValueLayout.elements(before), ValueLayout.elements(after), DiffRows::element);
+            List<DiffRow> rows = changedElements(ValueLayout.elements(before), ValueLayout.elements(after));
             return new DiffRow.Group("~", name, "[", rows, "]", forcesReplacement);
         }
         if (multiLine
@@ -145,6 +144,30 @@ public final class DiffRows {
             rows.add(new DiffRow.Hidden(unchanged, "attribute"));
         }
         return rows;
+    }
+
+    /** An edited script, such as the last argument of {@code sh -c}, shows its changed lines and not both versions. */
+    private static List<DiffRow> changedElements(List<Value> before, List<Value> after) {
+        if (before.size() != after.size()) {
+            return SequenceDiff.of(before, after, DiffRows::element);
+        }
+        List<DiffRow> rows = new ArrayList<>();
+        for (int index = 0; index < before.size(); index++) {
+            Value from = before.get(index);
+            Value to = after.get(index);
+            if (from.equals(to)) {
+                rows.add(element(" ", to));
+            } else if (hasSeveralLines(from) && hasSeveralLines(to)) {
+                rows.add(changed(/* name= */ "", from, to, /* forcesReplacement= */ false));
+            } else {
+                return SequenceDiff.of(before, after, DiffRows::element);
+            }
+        }
+        return rows;
+    }
+
+    private static boolean hasSeveralLines(Value value) {
+        return value instanceof Value.Text(String text) && text.lines().count() > 1;
     }
 
     private static List<DiffRow> elements(String symbol, Value list) {

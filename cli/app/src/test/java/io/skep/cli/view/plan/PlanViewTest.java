@@ -365,6 +365,29 @@ class PlanViewTest {
     }
 
     @Test
+    void a_script_in_a_list_shows_only_its_changed_lines() {
+        List<String> before = List.of("sh", "-c", "a\nb\nc\nd\ne\nf\n");
+        List<String> after = List.of("sh", "-c", "a\nb\nc\nd\ne\ng\n");
+        Plan plan =
+                plan(update("service.web", entries(), entries(), difference("command", texts(before), texts(after))));
+
+        assertThat(render(plan)).contains("""
+                      ~ command = [
+                            "sh",
+                            "-c",
+                          ~ <<-EOT
+                                # (2 unchanged lines hidden)
+                                c
+                                d
+                                e
+                              - f
+                              + g
+                            EOT,
+                        ]
+                """);
+    }
+
+    @Test
     void lists_changed_outputs() {
         Plan plan = plan(List.of(), outputs("manager", UNKNOWN, "same", text("x")));
 
