@@ -71,8 +71,7 @@ public final class HumanReporter implements Reporter {
         this.advice = advice;
         this.components = context.components();
         this.detail = detail;
-        this.diagnosticsView =
-                new DiagnosticsView(terminal.style(), terminal.width().columns(), compactWarnings);
+        this.diagnosticsView = new DiagnosticsView(terminal.style(), terminal.width(), compactWarnings);
         this.style = terminal.style();
         this.width = terminal.width();
         this.display = ProgressDisplay.of(context, terminal, plainProgress);

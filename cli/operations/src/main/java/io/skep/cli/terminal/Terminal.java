@@ -58,7 +58,7 @@ public record Terminal(boolean interactiveOutput, boolean interactiveInput, Ansi
 
     /** Returns a renderer of errors and warnings in this terminal's colors and width. */
     public DiagnosticRenderer diagnosticRenderer(Sources sources) {
-        return new DiagnosticRenderer(sources, style.diagnosticStyle(), width.columns());
+        return new DiagnosticRenderer(sources, style.diagnosticStyle(), width.columns(), width.wrapsProse());
     }
 
     /** Returns how often the progress display should be updated. */

@@ -22,11 +22,18 @@ public final class DiagnosticRenderer {
     private final Sources sources;
     private final DiagnosticStyle style;
     private final int width;
+    private final boolean wrapsHeadings;
 
+    /** Creates a renderer that keeps each heading on one line, where a script finds it. */
     public DiagnosticRenderer(Sources sources, DiagnosticStyle style, int width) {
+        this(sources, style, width, /* wrapsHeadings= */ false);
+    }
+
+    public DiagnosticRenderer(Sources sources, DiagnosticStyle style, int width, boolean wrapsHeadings) {
         this.sources = sources;
         this.style = style;
         this.width = width;
+        this.wrapsHeadings = wrapsHeadings;
     }
 
     /** Returns a renderer without colors that wraps at 78 columns. */
@@ -66,22 +73,21 @@ public final class DiagnosticRenderer {
     }
 
     private String heading(Diagnostic diagnostic) {
-        String summary = diagnostic.summary();
+        String heading = (diagnostic.isError() ? "Error: " : "Warning: ") + diagnostic.summary();
+        String text = wrapsHeadings ? String.join("\n  ", wrap(heading, width)) : heading;
         return switch (diagnostic.severity()) {
-            case ERROR -> style.apply(Part.ERROR_HEADING, "Error: " + summary);
+            case ERROR -> style.apply(Part.ERROR_HEADING, text);
             case WARNING ->
-                style.apply(
-                                diagnostic.risk().isHazard() ? Part.HAZARD_HEADING : Part.WARNING_HEADING,
-                                "Warning: " + summary)
+                style.apply(diagnostic.risk().isHazard() ? Part.HAZARD_HEADING : Part.WARNING_HEADING, text)
                         + diagnostic
                                 .tag()
-                                .map(tag -> separatorBefore(tag, summary) + style.apply(Part.LOCATION, tag.label()))
+                                .map(tag -> separatorBefore(tag, text) + style.apply(Part.LOCATION, tag.label()))
                                 .orElse("");
         };
     }
 
-    private String separatorBefore(WarningTag tag, String summary) {
-        return ("Warning: " + summary + " " + tag.label()).length() <= width ? " " : "\n  ";
+    private String separatorBefore(WarningTag tag, String heading) {
+        return (heading.lines().toList().getLast() + " " + tag.label()).length() <= width ? " " : "\n  ";
     }
 
     private void appendSnippet(SourceRange range, List<String> lines) {

@@ -35,6 +35,17 @@ class DiagnosticRendererTest {
     }
 
     @Test
+    void a_long_heading_wraps_between_words_only_if_asked() {
+        Diagnostic error = Diagnostic.error("node-1: the engine is not available", "D.", FILE.range(0, 1));
+
+        assertThat(new DiagnosticRenderer(Sources.NONE, DiagnosticStyle.PLAIN, 28, /* wrapsHeadings= */ true)
+                        .render(error))
+                .startsWith("Error: node-1: the engine is\n  not available\n\n");
+        assertThat(new DiagnosticRenderer(Sources.NONE, DiagnosticStyle.PLAIN, 28).render(error))
+                .startsWith("Error: node-1: the engine is not available\n\n");
+    }
+
+    @Test
     void aligns_carets_after_wide_characters() {
         int start = FILE.text().indexOf("+");
         assertThat(renderer.render(Diagnostic.error("W", "D.", FILE.range(start, start + 1))

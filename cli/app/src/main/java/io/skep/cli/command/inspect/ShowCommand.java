@@ -131,7 +131,7 @@ public final class ShowCommand extends ChildCommand {
                         plan,
                         components.types(),
                         view.planDetail(),
-                        new DiagnosticsView(style(), width.columns(), /* compact= */ false),
+                        new DiagnosticsView(style(), width, /* compact= */ false),
                         width);
     }
 

@@ -1,6 +1,7 @@
 package io.skep.cli.view.message;
 
 import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.TextWidth;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param compact whether a warning gets only its summary and its location
  */
-public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
+public record DiagnosticsView(AnsiStyle style, TextWidth width, boolean compact) {
     /** Renders a diagnostic, ending with a newline unless it is compact. */
     public String render(HostMessages.HostGroup<Diagnostic> group, Sources sources) {
         Diagnostic diagnostic = group.first();
@@ -27,7 +28,7 @@ public record DiagnosticsView(AnsiStyle style, int width, boolean compact) {
                     diagnostic.tag().map(tag -> " " + style.faint(tag.label())).orElse("");
             return style.bold(prefix) + " " + diagnostic.summary() + location + label + group.otherHostsAfter(". ");
         }
-        return new DiagnosticRenderer(sources, style.diagnosticStyle(), width)
+        return new DiagnosticRenderer(sources, style.diagnosticStyle(), width.columns(), width.wrapsProse())
                 .render(diagnostic.withDetail(diagnostic.detail() + group.otherHostsAfter("\n")));
     }
 

@@ -88,7 +88,7 @@ public final class PlanView {
             TextWidth width) {
         return changes(plan, types, priorOutputs, style, detail, width)
                 + PlanConclusion.render(
-                        plan, types, detail, new DiagnosticsView(style, width.columns(), /* compact= */ false), width);
+                        plan, types, detail, new DiagnosticsView(style, width, /* compact= */ false), width);
     }
 
     /** Renders a plan without its conclusion. The result is either an empty string or ends with an empty line. */
