@@ -119,7 +119,7 @@ final class EngineWatch {
             if (probe.endsWithin(TimeLimits.scale(brief))) {
                 return probe.get();
             }
-            witness.showWait("Waiting for the engine on " + host + ", which does not answer.");
+            witness.showWait("Waiting for the engine on " + host + ", which is slow to answer.");
             // The witness is asked only now. If it loses the node during the wait, the engine was working a moment ago.
             return witness.reportsDown() ? shell.run(PROCESS).strip() : probe.get();
         }

@@ -33,7 +33,7 @@ class EngineWatchTest {
         assertThat(watch.watch(this::read)).isEqualTo(WITHOUT_ENGINE);
         assertThat(watch.watch(this::read)).isEqualTo(WITHOUT_ENGINE);
         assertThatThrownBy(watch::throwIfFrozen).hasMessage("db: the engine runs, but does not answer");
-        assertThat(shown).containsExactly("Waiting for the engine on db, which does not answer.");
+        assertThat(shown).containsExactly("Waiting for the engine on db, which is slow to answer.");
     }
 
     @Test

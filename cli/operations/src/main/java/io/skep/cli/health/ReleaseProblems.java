@@ -97,7 +97,7 @@ record ReleaseProblems(HealthInputs inputs) {
                 subjectOf(subject),
                 "The " + subject + " is rolled back",
                 "an apply leaves it so until its definition changes",
-                Problem.manual("Release a fix. To release the topology's version as it is, run `skep rollback -lift "
+                Problem.manual("Release a fix. To try the rolled-back release again, run `skep rollback -lift "
                         + subject.name() + "` and apply."));
     }
 

@@ -156,17 +156,25 @@ record TaskComparison(Expectation expected, SwarmInventory before, SwarmInventor
     /** Says how often the tasks were replaced, if a successor has itself been stopped again. The swarm's task history tells. */
     private String repeats(String service, List<SwarmTask> ended) {
         Set<String> known = before.tasksOf(service).stream().map(SwarmTask::id).collect(Collectors.toSet());
-        Map<String, Long> stoppedSuccessors = after.tasksOf(service).stream()
+        Set<String> slots = ended.stream().map(SwarmTask::slot).collect(Collectors.toSet());
+        List<SwarmTask> stoppedSuccessors = after.tasksOf(service).stream()
                 .filter(task -> !known.contains(task.id()) && !task.nodeId().isEmpty())
                 .filter(task -> task.desiredState().equals("shutdown") && !task.hasFailed())
-                .collect(Collectors.groupingBy(SwarmTask::slot, Collectors.counting()));
+                .filter(task -> slots.contains(task.slot()))
+                .toList();
+        Map<String, Long> stopsBySlot =
+                stoppedSuccessors.stream().collect(Collectors.groupingBy(SwarmTask::slot, Collectors.counting()));
         LongSummaryStatistics times = ended.stream()
-                .mapToLong(task -> 1 + stoppedSuccessors.getOrDefault(task.slot(), 0L))
+                .mapToLong(task -> 1 + stopsBySlot.getOrDefault(task.slot(), 0L))
                 .summaryStatistics();
         if (times.getMax() == 1) {
             return "";
         }
-        return " (" + (times.getMin() < times.getMax() ? "up to " : "") + times.getMax() + " times)";
+        List<String> stopovers = hostsOf(stoppedSuccessors, after);
+        String route = hostsOf(ended, before).containsAll(stopovers)
+                ? ""
+                : ", by way of " + Wording.list(stopovers, MAX_NAMES);
+        return " (" + (times.getMin() < times.getMax() ? "up to " : "") + times.getMax() + " times" + route + ")";
     }
 
     private static List<String> hostsOf(List<SwarmTask> tasks, SwarmInventory swarm) {

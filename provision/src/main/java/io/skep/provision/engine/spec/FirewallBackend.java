@@ -8,8 +8,9 @@ public final class FirewallBackend {
     public static final String KEY = "firewall-backend";
 
     /** The ways out, as the start of a sentence. */
-    public static final String REMEDY = "Set firewall-backend = \"iptables\" in the engine's options or, with Docker"
-            + " Engine 29.6 or later, features = { swarm-nftables = true }";
+    public static final String REMEDY =
+            "Set firewall-backend = \"iptables\" in the engine block's options or, with Docker"
+                    + " Engine 29.6 or later, features = { swarm-nftables = true }";
 
     private FirewallBackend() {}
 

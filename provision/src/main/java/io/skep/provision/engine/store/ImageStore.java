@@ -110,13 +110,14 @@ public final class ImageStore {
                             "On " + engine.label() + ", containerd's image store keeps images and container layers in "
                                     + CONTAINERD_ROOT + ", and not under data_root.")
                     .withHint("Move that directory and set root in /etc/containerd/config.toml, or set"
-                            + " features = { containerd-snapshotter = false } in the engine's options."));
+                            + " features = { containerd-snapshotter = false } in the engine block's options."));
         }
         if (!spec.storageOpts().known().isEmpty()) {
             warnings.add(EngineWarnings.STORAGE_OPTS_IGNORED
                     .about(engine, "On " + engine.label() + ", containerd's image store ignores storage_opts.")
-                    .withHint("Set features = { containerd-snapshotter = false } in the engine's options, or remove"
-                            + " storage_opts. A quota needs a data root on XFS that is mounted with pquota."));
+                    .withHint(
+                            "Set features = { containerd-snapshotter = false } in the engine block's options, or remove"
+                                    + " storage_opts. A quota needs a data root on XFS that is mounted with pquota."));
         }
         return warnings;
     }

@@ -107,7 +107,7 @@ public record GatewayBridge(ApplyContext context, EngineApi engine, HostLinks ho
         context.warnNow(
                 NETWORK_PROBLEM,
                 "the host's routes and bridges leave no free subnet for " + NAME
-                        + ". Set other default-address-pools in the engine's options");
+                        + ". Set other default-address-pools in the engine block's options");
         if (mtu < USUAL_MTU) {
             create(/* subnet= */ Optional.empty(), mtu);
         }

@@ -54,12 +54,16 @@ final class UnbearableDrains {
         }
         boolean powersOff =
                 !context.effects().subjects(Effect.StopsMachine.class).isEmpty();
-        return refusal(
-                nodes,
-                missingManagers(nodes).map(List::of).orElseGet(() -> shortfalls(nodes)),
-                powersOff
-                        ? "To drain the nodes anyway, run `skep drain` with -force first."
-                        : "To drain anyway, run the command again with -force.");
+        String anyway = powersOff
+                ? "To drain the nodes anyway, run `skep drain` with -force first."
+                : "To drain anyway, run the command again with -force.";
+        return missingManagers(nodes)
+                .flatMap(reason -> refusal(nodes, List.of(reason), anyway))
+                .or(() -> refusal(
+                        nodes,
+                        shortfalls(nodes),
+                        "Make room for the tasks on other nodes first. A volume moves when you change its `host`.\n"
+                                + anyway));
     }
 
     private Optional<Diagnostic> checkRestart(Address node) {

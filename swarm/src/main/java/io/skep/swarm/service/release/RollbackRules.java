@@ -133,7 +133,7 @@ public final class RollbackRules implements OrderRule {
 
     private static Diagnostic holdNotice(ReleaseState release, List<Address> services) {
         ReleaseSubject subject = release.subject();
-        String lift = "\nTo release the topology as it is, first run `skep rollback -lift " + subject.name() + "`.";
+        String lift = "\nTo try the rolled-back release again, first run `skep rollback -lift " + subject.name() + "`.";
         if (!release.notRestored().isEmpty()) {
             return ServiceWarnings.RELEASE_HELD
                     .about(services, "The rollback of " + subject + " has not finished, and this plan leaves it so.")

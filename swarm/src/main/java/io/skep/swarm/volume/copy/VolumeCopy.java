@@ -200,8 +200,8 @@ public record VolumeCopy(Address host, String root, String name) {
         Answer answer = Answer.of(answers.stream());
         for (String old : answer.all("old")) {
             context.note(host.label() + " keeps its old copy as the volume " + old
-                    + ", unless the host is destroyed. To make it the data of the declared volume " + name
-                    + " again, run: skep volume restore "
+                    + ", unless the host is destroyed. To replace the data of " + name
+                    + " with that copy, run: skep volume restore "
                     + name + " -copy="
                     + old);
         }

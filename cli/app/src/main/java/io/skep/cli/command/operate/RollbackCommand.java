@@ -84,7 +84,7 @@ public final class RollbackCommand extends TopologyCommand {
                 cluster, steps, run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove), resume);
         if (failure.isEmpty()) {
             run.print("\nRolled back " + release.subject()
-                    + ". An apply leaves it so until you change its images or settings. To undo the rollback, first run: "
+                    + ". An apply leaves it so until you change its images or settings. To let the next apply undo the rollback, run: "
                     + skep().invocation() + " rollback -lift " + name);
         }
         return failure.orElse(ExitCode.SUCCESS);

@@ -109,6 +109,17 @@ class ReadBackTest extends FleetFixture {
     }
 
     @Test
+    void a_task_that_moves_away_and_back_names_the_host_in_between() throws IOException {
+        edit("swarm {}", "swarm {}\nservice \"free\" { image = \"free:1\" }");
+        succeed("apply", "-auto-approve");
+        edit("engine { } # b", NEW_LOG_DRIVER);
+        edit("engine {}", NEW_LOG_DRIVER);
+
+        assertThat(succeed("apply", "-auto-approve"))
+                .containsPattern("service free: 1 task restarted on (a|b) \\(2 times, by way of (?!\\1)[ab]\\)");
+    }
+
+    @Test
     void a_restart_whose_declaration_is_taken_out_exceeds_the_impact() throws IOException {
         edit("engine { } # c", NEW_LOG_DRIVER);
         savePlanWithout(Effect.RestartsEngine.class);

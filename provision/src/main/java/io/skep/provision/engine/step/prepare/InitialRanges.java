@@ -47,7 +47,7 @@ public final class InitialRanges {
         if (free.isEmpty()) {
             context.warnNow(
                     NETWORK_PROBLEM,
-                    reason + ", and no other range is free. Set " + POOLS + " in the engine's options");
+                    reason + ", and no other range is free. Set " + POOLS + " in the engine block's options");
             return file;
         }
         ObjectNode result = file.deepCopy();
