@@ -179,7 +179,7 @@ class DatabaseOnVolumeTest {
         List<String> before = machines();
 
         assertThat(apply(0))
-                .contains("volume.db: alpha -> bravo -> alpha; pauses service.db")
+                .contains("volume.db: alpha -> bravo -> alpha", "WILL BE DOWN: db (while skep works on its volume)")
                 .doesNotContain("passes through this machine");
 
         assertThat(machines()).hasSize(3).doesNotContainAnyElementsOf(before);
