@@ -36,6 +36,10 @@ record FateForecast(
     Serving serving(List<TaskStop> causes) {
         Map<TaskStop, ServiceFate> fates = new EnumMap<>(TaskStop.class);
         causes.forEach(cause -> fates.put(cause, of(cause)));
+        // A volume leaves a host before that host is replaced, so its service does not wait for the host.
+        if (causes.contains(TaskStop.PAUSE) && interrupted().stream().allMatch(PlannedNode::hostDestroyed)) {
+            fates.replace(TaskStop.RESCHEDULE, ServiceFate.WAITS_FOR_VOLUME, ServiceFate.PAUSED);
+        }
         boolean canMove = Stream.of(
                         ServiceFate.SERVES_ELSEWHERE, ServiceFate.MAY_MOVE_WITH_GAP, ServiceFate.MOVES_WITH_GAP)
                 .anyMatch(fate -> fate == fates.get(TaskStop.RESCHEDULE));

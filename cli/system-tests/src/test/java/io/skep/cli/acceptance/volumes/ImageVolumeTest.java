@@ -108,7 +108,7 @@ class ImageVolumeTest {
 
     private void writeAndFollowAdvice(String service, String placeholder, String addition) throws Exception {
         inTask(service, "echo early > /uploads/rows");
-        assertThat(run("plan")).contains("service." + service + ": the anonymous volume at /uploads");
+        assertThat(run("plan")).contains(" " + service + ": the anonymous volume at /uploads");
 
         String status = run("status");
         String advice = status.substring(status.indexOf("Service " + service + " has data in an anonymous volume"));

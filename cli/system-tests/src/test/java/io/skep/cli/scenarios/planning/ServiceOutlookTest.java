@@ -91,6 +91,19 @@ class ServiceOutlookTest extends FleetFixture {
     }
 
     @Test
+    void a_service_whose_volume_leaves_a_replaced_host_is_down_only_for_the_moves() throws IOException {
+        deploy(THREE_HOSTS, "start-first", ON_VOLUME);
+        edit("each.key == \"a\" ?", "each.key == \"a\" || each.key == \"b\" ?");
+        succeed("apply", "-auto-approve");
+
+        JsonNode outlook = outlook("-replace=host.n[\"a\"]");
+
+        assertThat(outlook.path("reasons")).hasToString("[\"paused\"]");
+        assertThat(unwrappedOutput(0, "show", "next.plan"))
+                .contains("WILL BE DOWN: app (while skep works on its volume)");
+    }
+
+    @Test
     void a_drain_does_not_wait_for_a_service_that_needs_the_one_that_is_down() throws IOException {
         deploy(THREE_HOSTS, "none", ON_VOLUME);
         write("web.hcl", "service \"web\" {\n image = \"web:1\"\n replicas = 3\n}");
