@@ -21,19 +21,6 @@ final class RollbackFixtures {
             }
             """;
 
-    private static final String COMPOSE = """
-            services:
-              web:
-                image: %s
-                configs: [banner, settings]
-                secrets: [token]
-            configs:
-              banner: { file: banner.txt }
-              settings: { file: settings.ini }
-            secrets:
-              token: { file: token.txt }
-            """;
-
     private RollbackFixtures() {}
 
     static void write(Path fixtures) throws IOException {
@@ -51,7 +38,18 @@ final class RollbackFixtures {
 
     /** Each release also has its own files, so that the swarm keeps configs and a secret with it. */
     private static void release(Project project, String image) throws IOException {
-        project.write("compose.yaml", COMPOSE.formatted(image));
+        project.write("compose.yaml", """
+                services:
+                  web:
+                    image: %s
+                    configs: [banner, settings]
+                    secrets: [token]
+                configs:
+                  banner: { file: banner.txt }
+                  settings: { file: settings.ini }
+                secrets:
+                  token: { file: token.txt }
+                """.formatted(image));
         project.write("banner.txt", "Served by " + image + "\n");
         project.write("settings.ini", "password = of " + image + "\n");
         project.write("token.txt", "token of " + image);
