@@ -92,7 +92,7 @@ final class StackValues {
         }
         Entries mount = given;
         if (given.get("volume") instanceof Entries options) {
-            Entries own = withoutLabels(options);
+            Entries own = withoutDefaultDriver(withoutLabels(options));
             mount = given.with("volume", own.entries().isEmpty() ? Value.NOTHING : own);
         }
         boolean isNoCopy = mount.get("volume").equals(Entries.NONE.with("no_copy", Values.bool(true)));
@@ -111,6 +111,11 @@ final class StackValues {
             return Values.text(source + ":" + target + options);
         }
         return mount;
+    }
+
+    /** Many Compose files spell out {@code driver: local}, which every volume has unless it names another. */
+    private static Entries withoutDefaultDriver(Entries options) {
+        return options.get("driver").equals(Values.text("local")) ? options.with("driver", Value.NOTHING) : options;
     }
 
     private static Value shortPort(Value value) {

@@ -164,6 +164,16 @@ class ShortPlanTest {
     }
 
     @Test
+    void a_mount_stays_short_when_the_compose_file_names_the_default_driver() throws IOException {
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                COMPOSE.replace("\n  umami-db-data:\n", "\n  umami-db-data: { driver: local }\n"));
+
+        assertThat(run("plan")).contains("[\"umami_umami-db-data:/var/lib/postgresql/data\"]");
+        assertThat(run("plan", "-full")).containsPattern("driver += \"local\"");
+    }
+
+    @Test
     void a_sensitive_input_of_a_module_is_neither_shown_nor_saved() throws IOException {
         Files.writeString(
                 directory.resolve("main.hcl"),
