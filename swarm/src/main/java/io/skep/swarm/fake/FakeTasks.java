@@ -140,7 +140,7 @@ final class FakeTasks {
 
     /** Starts a task that waits for that, if it finds a node. Returns whether the task has ended already. */
     boolean start(ObjectNode task) {
-        if (!isWanted(task) || hasEnded(task) || isRunning(task)) {
+        if (!isWanted(task) || hasEnded(task) || isRunning(task) || isLostByItsNode(task)) {
             return false;
         }
         desire(task, goalOf(task));
@@ -158,6 +158,11 @@ final class FakeTasks {
             default -> setStatus(task, outcome, "");
         }
         return hasEnded(task);
+    }
+
+    /** A simulated node passes these states at once. A task that is put in one stays there, as after a full disk. */
+    private static boolean isLostByItsNode(JsonNode task) {
+        return Set.of("assigned", "accepted").contains(state(task));
     }
 
     private String outcomeOf(JsonNode task) {

@@ -6,9 +6,12 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.rollout.ScheduledJob;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The status of a service and its tasks at one moment.
@@ -24,6 +27,7 @@ import java.util.Optional;
  * @param pullError which node cannot pull the image and what the registry has answered, or an empty string
  * @param runningImages the images of the running tasks, which differ from {@code image} during or after a failed update
  * @param awaitedNodes the only nodes that could run it, by ID, if none of them accepts tasks; otherwise empty
+ * @param stalledNodes the nodes that were given one of its tasks long ago and have not begun it, by ID
  */
 public record ServiceStatus(
         String name,
@@ -40,7 +44,11 @@ public record ServiceStatus(
         Optional<Schedule> schedule,
         String pullError,
         List<String> runningImages,
-        List<String> awaitedNodes) {
+        List<String> awaitedNodes,
+        Set<String> stalledNodes) {
+
+    /** A node begins a task at once. The margin is for its clock, which dates the task's state. */
+    private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
 
     /**
      * The status of a scheduled job.
@@ -105,7 +113,16 @@ public record ServiceStatus(
                         .distinct()
                         .sorted()
                         .toList(),
-                awaitedNodes(Placement.of(service), nodes));
+                awaitedNodes(Placement.of(service), nodes),
+                stalledNodes(tasks, now));
+    }
+
+    private static Set<String> stalledNodes(List<SwarmTask> tasks, Instant now) {
+        return tasks.stream()
+                .filter(SwarmTask::awaitsItsNode)
+                .filter(task -> task.since().orElse(now).plus(STALLED_AFTER).isBefore(now))
+                .map(SwarmTask::nodeId)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static List<String> awaitedNodes(Placement placement, List<NodeView> nodes) {

@@ -55,6 +55,8 @@ public enum ServiceCondition {
             return DOWN;
         } else if (service.withoutNode()) {
             return NO_NODE;
+        } else if (!service.stalledNodes().isEmpty()) {
+            return PENDING;
         } else if (service.failures().count() > 0) {
             return service.failures().repeated() ? FAILING : RECENTLY_FAILED;
         } else if (!service.startError().isEmpty()) {
@@ -99,6 +101,15 @@ public enum ServiceCondition {
                         : NextStep.manual("Run `docker service update --with-registry-auth " + service.name() + "`."));
     }
 
+    private static List<NextStep> stepsForStalledTasks(ServiceStatus service) {
+        return List.of(
+                NextStep.manual("An engine that could not record a task, as on a full disk, does not try again."
+                        + " Make sure that the disk has room."),
+                service.managed() && !service.isJob()
+                        ? NextStep.skep("restart", "-service=" + service.name())
+                        : NextStep.manual("Run `docker service update --force " + service.name() + "` on a manager."));
+    }
+
     /** Returns the warning for a service, with its details and next steps, or empty if its condition is no problem. */
     static Optional<Problem> problemOf(ServiceStatus service, SwarmStatus swarm) {
         ServiceCondition condition = of(service);
@@ -130,6 +141,14 @@ public enum ServiceCondition {
                     service.managed()
                             ? NextStep.skep("plan")
                             : NextStep.manual("Compare its constraints with the nodes' hostnames, roles and labels."));
+        } else if (!service.stalledNodes().isEmpty()) {
+            List<String> nodes = swarm.nodes().stream()
+                    .filter(node -> service.stalledNodes().contains(node.id()))
+                    .map(NodeStatus::name)
+                    .toList();
+            detail = service.running() + "/" + service.desired() + " tasks, and a task was never begun on "
+                    + Wording.list(nodes, MAX_NODES);
+            steps = stepsForStalledTasks(service);
         } else if (condition == RUN_MISSED) {
             detail = "no manager started it at "
                     + service.schedule().flatMap(ServiceStatus.Schedule::missed).orElseThrow();

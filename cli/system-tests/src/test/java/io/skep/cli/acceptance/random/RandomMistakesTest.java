@@ -153,7 +153,7 @@ class RandomMistakesTest {
                 // A volume that an earlier mistake has replaced has no backup yet. The new row is only in the old copy.
                 shell(SCHEDULED_BACKUP);
                 writeRow();
-                assertThat(apply("")).contains("an old copy on a", "is now the old copy db.old-");
+                assertThat(apply("")).contains("an old copy on a", "keeps its old copy as the volume db.old-");
                 apply(LEDGER);
                 assertThat(skep.succeed("volume", "list")).doesNotContain("none yet");
             }

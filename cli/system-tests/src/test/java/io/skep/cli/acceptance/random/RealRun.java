@@ -310,7 +310,7 @@ final class RealRun implements AutoCloseable {
         });
     }
 
-    /** Replaces the tasks of a service, if an apply has advised that. That advice announces a restart. */
+    /** Replaces the tasks of a service, if a command has advised that. That advice announces a restart. */
     private void forceAsAdvised(Result result) throws InterruptedException {
         for (String service : FORCE.matcher(result.text())
                 .results()
@@ -341,10 +341,15 @@ final class RealRun implements AutoCloseable {
         if (expectEmptyPlan && plan().exitCode() != 0) {
             violated("NothingMoreToDo", "the plan after a successful apply is not empty");
         }
-        SwarmSnapshot after = RetryPolicy.ofTimeout(Duration.ofMinutes(1), Duration.ofSeconds(2))
-                .last(
-                        () -> SwarmSnapshot.take(lab, events.managers()),
-                        taken -> inspector.differences(taken, shape).isEmpty());
+        SwarmSnapshot after = awaitTopology();
+        if (!inspector.differences(after, shape).isEmpty() && !episode.struck().isEmpty()) {
+            // A fault can strand a task of a service that the apply did not change, so that only status tells of it.
+            Result status = finished(skep().start("status", "-json"), "status");
+            if (status.text().contains(STALLED)) {
+                forceAsAdvised(status);
+                after = awaitTopology();
+            }
+        }
         List<String> differences = inspector.differences(after, shape);
         if (!differences.isEmpty()) {
             violated("Converged", differences.toString());
@@ -365,6 +370,14 @@ final class RealRun implements AutoCloseable {
         }
         episode = new Episode(shape, after);
         return differences.isEmpty();
+    }
+
+    /** Returns the swarm once it matches the topology, or as it is after a minute. */
+    private SwarmSnapshot awaitTopology() throws Exception {
+        return RetryPolicy.ofTimeout(Duration.ofMinutes(1), Duration.ofSeconds(2))
+                .last(
+                        () -> SwarmSnapshot.take(lab, events.managers()),
+                        taken -> inspector.differences(taken, shape).isEmpty());
     }
 
     /** Creates an object of the operator's own, and keeps a copy of the unlock key where the manual demands one. */

@@ -72,6 +72,37 @@ class BrokenClusterTest {
         assertThat(fleet.runSuccessfully("doctor")).contains("Warning: Service till keeps failing");
     }
 
+    /** A real engine leaves a task in these states for good if its disk was full when it got the task. */
+    @ParameterizedTest
+    @ValueSource(strings = {"assigned", "accepted"})
+    void a_task_that_its_node_never_began_is_named_with_the_restart_that_replaces_it(String state) throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                service "till" {
+                  image       = "till:1"
+                  replicas    = 2
+                  constraints = ["node.hostname==w-1"]
+                }""");
+        String task = fleet.swarm().objects("tasks").getLast().path("ID").asString();
+        fleet.swarm()
+                .byHand(
+                        "tasks",
+                        task,
+                        entry -> entry.putObject("Status")
+                                .put("State", state)
+                                .put(
+                                        "Timestamp",
+                                        fleet.clock.now().minusSeconds(90).toString()));
+
+        assertThat(fleet.runSuccessfully("status"))
+                .contains(
+                        "Service till has a task that cannot start: 1/2 tasks, and a task was never begun on w-1",
+                        "as on a full disk",
+                        "restart -service=till");
+
+        fleet.runSuccessfully("restart", "-service=till", "-auto-approve");
+        assertThat(fleet.runSuccessfully("status")).contains("2/2").doesNotContain("never begun");
+    }
+
     @Test
     void nodes_that_share_a_hostname_are_shown_by_their_topology_names() throws IOException {
         Fleet fleet = new Fleet(directory, "");
