@@ -141,7 +141,7 @@ public enum ServiceCondition {
                     service.managed()
                             ? NextStep.skep("plan")
                             : NextStep.manual("Compare its constraints with the nodes' hostnames, roles and labels."));
-        } else if (!service.stalledNodes().isEmpty()) {
+        } else if (!service.stalledNodes().isEmpty() && condition != UPDATE_PAUSED) {
             List<String> nodes = swarm.nodes().stream()
                     .filter(node -> service.stalledNodes().contains(node.id()))
                     .map(NodeStatus::name)

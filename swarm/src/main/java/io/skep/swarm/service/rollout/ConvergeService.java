@@ -10,6 +10,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ErrorText;
@@ -97,7 +98,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                         .filter(SwarmTask::runsAsDesired)
                         .toList();
                 long desiredCount = service.replicas()
-                        .orElse(RolloutSnapshot.of(context, manager, service, desired)
+                        .orElse(RolloutSnapshot.of(context, manager, service, desired, awaitedReplicas(desired))
                                 .desiredCount());
                 boolean hasKeptRelease = KeptRelease.allServices(manager, context.ownership()).stream()
                         .anyMatch(kept -> kept.name().equals(dockerName()));
@@ -204,7 +205,12 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
         SwarmService service = SwarmService.named(manager, dockerName())
                 .orElseThrow(() -> new RemoteException(removed, /* retryable= */ false));
-        return RolloutSnapshot.of(context, manager, service, desired);
+        return RolloutSnapshot.of(context, manager, service, desired, awaitedReplicas(desired));
+    }
+
+    /** The spec has no count if another tool may scale the service. A {@link ServiceSpec} would read that as the default of 1. */
+    private Optional<Long> awaitedReplicas(ServiceSpec desired) {
+        return spec.get("replicas") instanceof Value.Nothing ? Optional.empty() : desired.knownReplicas();
     }
 
     /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */

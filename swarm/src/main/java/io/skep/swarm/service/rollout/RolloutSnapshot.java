@@ -13,6 +13,7 @@ import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,15 +43,16 @@ record RolloutSnapshot(
         hostnames = Map.copyOf(hostnames);
     }
 
-    static RolloutSnapshot of(ReadContext context, EngineReader manager, SwarmService service, ServiceSpec spec)
+    /** @param replicas the number of tasks to wait for, or empty for as many as the swarm wants */
+    static RolloutSnapshot of(
+            ReadContext context, EngineReader manager, SwarmService service, ServiceSpec spec, Optional<Long> replicas)
             throws RemoteException, InterruptedException {
         List<NodeView> nodes = manager.nodes();
         TreeMap<String, String> hostnames = new TreeMap<>();
         nodes.forEach(node -> hostnames.put(node.id(), NodeOutputs.nameOf(context, node)));
         long desiredCount = spec.mode().isGlobal()
                 ? nodes.stream().filter(Placement.of(service)::isEligible).count()
-                // The spec has no count if another tool may scale the service during the rollout.
-                : spec.knownReplicas().or(service::replicas).orElseGet(service::totalCompletions);
+                : replicas.or(service::replicas).orElseGet(service::totalCompletions);
 
         String id = service.id();
         List<SwarmTask> current =

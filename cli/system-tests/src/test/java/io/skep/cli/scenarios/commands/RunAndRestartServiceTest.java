@@ -206,6 +206,39 @@ class RunAndRestartServiceTest extends FleetFixture {
     }
 
     @Test
+    void restart_waits_for_as_many_tasks_as_the_swarm_wants() {
+        scaleByHand("shop_cart", 3, /* maxPerNode= */ 1);
+
+        assertThat(unwrappedOutput(11, "restart", "-service=cart", "-auto-approve"))
+                .contains("2 of 3 tasks are running")
+                .doesNotContain("is restarted");
+    }
+
+    @Test
+    void a_release_does_not_wait_for_a_task_of_a_service_that_another_tool_has_scaled_to_zero() throws IOException {
+        edit("stack \"shop\" { compose = \"shop.yaml\" }", """
+                stack "shop" {
+                  compose = "shop.yaml"
+                  lifecycle { ignore_changes = [replicas] }
+                }""");
+        scaleByHand("shop_cart", 0, /* maxPerNode= */ 0);
+        write("shop.yaml", "services: {web: {image: 'web:1'}, cart: {image: 'cart:2'}, w: {image: 'w:1'}}");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(service("shop_cart").image()).startsWith("cart:2");
+        assertThat(runningTasks("shop_cart")).isEmpty();
+    }
+
+    private void scaleByHand(String name, int replicas, int maxPerNode) {
+        swarm().byHand("services", service(name).id(), service -> {
+            service.withObject("/Spec/Mode/Replicated").put("Replicas", replicas);
+            service.withObject("/Spec/TaskTemplate/Placement").put("MaxReplicas", maxPerNode);
+        });
+        swarm().reconcile();
+    }
+
+    @Test
     void restart_refuses_what_is_not_a_restart_of_tasks() throws IOException {
         assertThat(unwrappedOutput(1, "restart", "-service=seed")).contains("it is a job");
         assertThat(unwrappedOutput(1, "restart", "-service=app", "w")).contains("cannot be combined with hosts");
