@@ -18,8 +18,8 @@ record InstanceHosts(Lab lab) {
     /** The VPC's address range. All of 198.18.0.0/15 is reserved for testing and is never routed on the internet. */
     static final String PRIVATE_CIDR = "198.19.0.0/16";
 
-    /** The range of public addresses. */
-    static final String PUBLIC_CIDR = "198.18.0.0/16";
+    /** The range of public addresses. It leaves out the network of bin/name-server.sh, which every run has. */
+    static final String PUBLIC_CIDR = "198.18.0.0/20";
 
     private static final String INSTANCE_LABEL = "io.skep.test.instance";
 
