@@ -145,7 +145,9 @@ class ServerObserverTest {
     void notices_that_a_new_task_resolves_no_name() throws InterruptedException {
         run("docker swarm init --advertise-addr eth0 --default-addr-pool 10.99.0.0/16");
         try {
-            // The swarm's bridge may have taken a routed range.
+            // The engine creates the swarm's bridge after it has answered, and may take a routed range for it.
+            Await.that("the routing mesh is on the swarm's bridge")
+                    .untilAsserted(() -> run("docker network inspect docker_gwbridge | grep -q ingress-sbox"));
             observer.unnamedChanges(Announcement.NOTHING);
             run("docker service create -d --name deaf --dns 127.0.0.1 --no-resolve-image --stop-grace-period 0s nap:1");
             lab.awaitReplicas("a", "deaf", "1/1");

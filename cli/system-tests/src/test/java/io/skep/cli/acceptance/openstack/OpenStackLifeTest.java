@@ -89,10 +89,11 @@ class OpenStackLifeTest {
         skep.succeed("init", "-compose=compose.yaml", "-driver=openstack", "-count=2");
 
         assertThat(skep.succeed("plan")).contains("2 new hosts will be billed to OpenStack project shop");
-        assertThat(apply())
-                .contains(
-                        "Docker's default address pool overlaps 10.0.0.0/24",
-                        "MTU of the link between the nodes, 1442");
+        assertThat(apply()).contains("MTU of the link between the nodes, 1442");
+        assertThat(skep.succeed(
+                        "ssh", "node-1", "--", "sudo", "docker", "info", "--format={{.Swarm.Cluster.DefaultAddrPool}}"))
+                .as("a pool beside the hosts' own network, 10.0.0.0/24")
+                .containsPattern("\\[10\\.[1-9]\\d*\\.0\\.0/\\d+]");
 
         assertEveryNodeServes(PAGE, "node-1", "node-2");
         // Without the host's firewall, only the security group keeps this port closed.
