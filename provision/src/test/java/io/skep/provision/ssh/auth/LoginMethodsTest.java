@@ -238,7 +238,8 @@ class LoginMethodsTest {
         assertThat(error)
                 .hasMessage(
                         "cannot reach login (" + endpoint.address()
-                                + ":2222): connection refused; check that the host is running and its SSH server listens on this port");
+                                + ":2222): connection refused; check that the host is running and its SSH server listens on this port,"
+                                + " and that no firewall limits or bans this machine's address");
         assertThat(error.retryable()).isTrue();
     }
 
