@@ -609,6 +609,13 @@
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- To share test classes among several JVMs, Surefire loads them in Maven's own, which may be too old for them. -->
+              <forkCount>1</forkCount>
+            </configuration>
+          </plugin>
         </plugins>
       </build>
     </profile>
