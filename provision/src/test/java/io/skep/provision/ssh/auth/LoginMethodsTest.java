@@ -236,10 +236,9 @@ class LoginMethodsTest {
         RemoteException error = connectFailure(closed);
 
         assertThat(error)
-                .hasMessage(
-                        "cannot reach login (" + endpoint.address()
-                                + ":2222): connection refused; check that the host is running and its SSH server listens on this port,"
-                                + " and that no firewall limits or bans this machine's address");
+                .hasMessage("cannot reach login (" + endpoint.address()
+                        + ":2222): connection refused; check that the host is running and its SSH server listens on this port,"
+                        + " and that no firewall limits or bans this machine's address");
         assertThat(error.retryable()).isTrue();
     }
 
