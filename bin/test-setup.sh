@@ -26,6 +26,7 @@ prepare_tools() {
     ready_key_reader
     ready_git
     command -v restic >/dev/null 2>&1 || install_packages "restic, against which the backup scripts are tested," restic
+    command -v rsync >/dev/null 2>&1 || install_packages "rsync, with which the backup scripts copy files," rsync
     command -v tmux >/dev/null 2>&1 || install_packages "tmux, the terminal in which progress and consoles are tested," tmux
     ready_providers random local tls restapi
 }

@@ -105,6 +105,7 @@ swarm {
   data_path_port = 7777
   labels = { a = "1" }
   rotate_after_join = true
+  encrypt_data_path = false
   task_history_limit = 3
   dispatcher_heartbeat = "7s"
   cert_expiry = "200h"

@@ -123,6 +123,12 @@ public interface Driver {
                         + " the tags of this topology");
     }
 
+    /**
+     * Stores the current {@link LoginKey} wherever the cloud keeps the keys of an existing host in sync, such as in its metadata. skep
+     * calls it during a rotation, before it edits the host's {@code authorized_keys} itself. Idempotent.
+     */
+    default void updateLoginKey(Site site, HostTag tag) throws RemoteException, InterruptedException {}
+
     /** Returns the reason why a host cannot move to another resource address, or empty if it can. */
     default Optional<String> moveRestriction() {
         return overrides("bound")

@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -86,10 +88,49 @@ public final class LoginKey {
         AtomicFile.write(file(), key.privateFile());
     }
 
-    /** Deletes the key pair, and its directory if that is then empty. */
+    /** Replaces the key pair. The old private key stays in a file of its own, for the hosts that do not have the new one yet. */
+    public void rotate() {
+        try {
+            if (!retiredLines().contains(SshKey.publicKeyOf(file()).orElse(""))) {
+                AtomicFile.write(GeneratedKeys.nextRetiredSshKey(file()), Files.readAllBytes(file()));
+            }
+            // The backend must never have the new key without the old one.
+            GeneratedKeys.upload(dataDirectory);
+            synchronized (LOCK) {
+                generate();
+            }
+            GeneratedKeys.upload(dataDirectory);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot replace the SSH key " + file(), e);
+        }
+    }
+
+    /** Returns the public keys, as {@code TYPE BASE64}, that {@link #rotate} has replaced. */
+    public List<String> retiredLines() {
+        List<String> lines = new ArrayList<>();
+        for (Path retired : GeneratedKeys.retiredSshKeys(file())) {
+            try {
+                SshKey.publicKeyOf(retired).ifPresent(lines::add);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read the SSH key " + retired, e);
+            }
+        }
+        return lines;
+    }
+
+    /** Returns whether skep can log in to a machine that was created with this public key, which may have been rotated since. */
+    public boolean isOrWas(String publicLine) {
+        return exists()
+                && (ensure().equals(publicLine) || retiredLines().stream().anyMatch(publicLine::startsWith));
+    }
+
+    /** Deletes the key pair and its retired keys, and their directory if that is then empty. */
     public void remove() {
         try {
             synchronized (LOCK) {
+                for (Path retired : GeneratedKeys.retiredSshKeys(file())) {
+                    Files.deleteIfExists(retired);
+                }
                 Files.deleteIfExists(file());
                 Files.deleteIfExists(publicFile());
                 if (Files.isDirectory(directory) && isDirectoryEmpty()) {

@@ -20,11 +20,12 @@ import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.provision.engine.rules.RollbackWarning;
 import io.skep.provision.engine.rules.VersionWarnings;
 import io.skep.provision.firewall.ClosedPortSurvey;
-import io.skep.provision.firewall.ClosedPortWarning;
 import io.skep.provision.firewall.FirewallType;
 import io.skep.provision.firewall.FirewallsAroundMembership;
 import io.skep.provision.firewall.LateFirewallWarning;
 import io.skep.provision.firewall.MemberType;
+import io.skep.provision.firewall.swarm.SwarmFirewallOrder;
+import io.skep.provision.firewall.swarm.SwarmFirewallType;
 import io.skep.provision.login.LoginCheck;
 import io.skep.provision.login.Logins;
 import io.skep.provision.setting.ResticCheck;
@@ -39,11 +40,11 @@ import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.timer.BackupType;
 import io.skep.provision.timer.JobTimersType;
 import io.skep.provision.timer.NewestBackups;
-import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.provision.timer.PruneType;
 import io.skep.provision.tls.AuthorityType;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.topology.EnginesBeforeClients;
+import io.skep.provision.tls.topology.RevocationRule;
 import io.skep.provision.tls.topology.SigningKeyRule;
 import io.skep.provision.tls.topology.TlsBlock;
 import io.skep.provision.wireguard.HandshakesLast;
@@ -70,6 +71,7 @@ public final class ProvisionTypes {
                                 new ClientType(),
                                 new FirewallType(),
                                 new MemberType(),
+                                new SwarmFirewallType(),
                                 new WireGuardType(),
                                 new PruneType(),
                                 new BackupType(),
@@ -94,6 +96,7 @@ public final class ProvisionTypes {
         return List.of(
                 new EnginesBeforeClients(),
                 new FirewallsAroundMembership(),
+                new SwarmFirewallOrder(),
                 new SettingsOrder(),
                 new UnitsLeaveFirst(),
                 new LateFirewallWarning(),
@@ -102,6 +105,7 @@ public final class ProvisionTypes {
                 new HandshakesLast(),
                 new PreloadsBeforeServices(),
                 new SigningKeyRule(),
+                new RevocationRule(),
                 new LoginCheck(),
                 new OverwrittenSettingsWarning(),
                 new BundledImagesRule(),
@@ -111,20 +115,13 @@ public final class ProvisionTypes {
                 new MembersKeepStorage(),
                 new VersionWarnings(),
                 new OwnersSettingsWarnings(),
-                new ClosedPortWarning(),
                 new SettingsCheck(),
-                new ResticCheck(),
-                new OutdatedBackupScripts());
+                new ResticCheck());
     }
 
     /** Returns the extra reads that the rules and forecasts need. */
     public static List<Survey<?>> surveys() {
-        return List.of(
-                Logins.SURVEY,
-                EngineSurvey.SURVEY,
-                SettingReadings.SURVEY,
-                ResticSurvey.SURVEY,
-                OutdatedBackupScripts.SURVEY);
+        return List.of(Logins.SURVEY, EngineSurvey.SURVEY, SettingReadings.SURVEY, ResticSurvey.SURVEY);
     }
 
     /** Returns what a plan records about its consequences. */

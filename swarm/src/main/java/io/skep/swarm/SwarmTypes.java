@@ -6,7 +6,6 @@ import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.hook.OutageSteps;
-import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.cluster.legacy.LegacyType;
@@ -52,6 +51,8 @@ import io.skep.swarm.secret.ContentType;
 import io.skep.swarm.secret.FileEdits;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
+import io.skep.swarm.service.database.InitializedDatabases;
+import io.skep.swarm.service.database.SecondServers;
 import io.skep.swarm.service.image.KeptImagesAfterReleases;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
@@ -62,16 +63,18 @@ import io.skep.swarm.service.rules.ContentInUse;
 import io.skep.swarm.service.rules.DistinctPorts;
 import io.skep.swarm.service.rules.FreeNamesAndSubnets;
 import io.skep.swarm.service.rules.ImageChecksBeforeRemovals;
-import io.skep.swarm.service.rules.InitializedDatabases;
 import io.skep.swarm.service.rules.NetworkReplacementWarning;
 import io.skep.swarm.service.rules.ProtectIngress;
 import io.skep.swarm.service.rules.SeparatedServices;
 import io.skep.swarm.service.rules.SubnetCapacity;
 import io.skep.swarm.service.rules.SwarmHandovers;
 import io.skep.swarm.service.rules.UndeclaredObjects;
+import io.skep.swarm.service.writer.SecondWriters;
+import io.skep.swarm.stack.LostValues;
 import io.skep.swarm.stack.RenamedStacks;
 import io.skep.swarm.stack.StackBlock;
 import io.skep.swarm.volume.DeclaredVolumeType;
+import io.skep.swarm.volume.MoveSetup;
 import io.skep.swarm.volume.StrandedCopies;
 import io.skep.swarm.volume.VolumeBlock;
 import io.skep.swarm.volume.VolumeChecks;
@@ -86,11 +89,17 @@ import io.skep.swarm.volume.bind.BindSourcesAroundServices;
 import io.skep.swarm.volume.bind.BindSurvey;
 import io.skep.swarm.volume.bind.MissingBindSources;
 import io.skep.swarm.volume.copy.StrandedCopy;
+import io.skep.swarm.volume.implied.LostVolumes;
+import io.skep.swarm.volume.successor.EmptyStarts;
+import io.skep.swarm.volume.successor.MountSurvey;
 import io.skep.swarm.volume.undeclared.AnonymousVolumes;
+import io.skep.swarm.volume.undeclared.FileLosses;
+import io.skep.swarm.volume.undeclared.HoldTask;
 import io.skep.swarm.volume.undeclared.IgnoredVolumeOptions;
-import io.skep.swarm.volume.undeclared.UnpinnedVolumes;
+import io.skep.swarm.volume.undeclared.KeepTaskFiles;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The entry point of the swarm module. Provides its resource types, the topology blocks that declare them, and the
@@ -110,7 +119,8 @@ public final class SwarmTypes {
             OutageSteps outageSteps,
             BuilderSetup builderSetup,
             Predicate<String> deletesMachines,
-            StrandedCopy.TimerRemoval timers) {
+            StrandedCopy.TimerRemoval timers,
+            MoveSetup moveSetup) {
         SwarmTeardown teardown = new SwarmTeardown(deletesMachines);
         return List.of(
                 new SwarmType(RecoveryOperations.stepTypes(), teardown),
@@ -120,11 +130,13 @@ public final class SwarmTypes {
                 new NetworkType(),
                 new ContentType(ContentKind.SECRET),
                 new ContentType(ContentKind.CONFIG),
-                new DeclaredVolumeType(timers),
+                new DeclaredVolumeType(timers, moveSetup),
                 new ImageType(builderSetup, teardown),
                 new NodeImagesType(teardown),
                 new KeptImagesType(),
-                new ServiceType());
+                new ServiceType((service, plan) -> Stream.concat(
+                                HoldTask.plan(service, plan).stream(), KeepTaskFiles.plan(service, plan).stream())
+                        .toList()));
     }
 
     /**
@@ -158,16 +170,23 @@ public final class SwarmTypes {
                 new RequireQuorum(),
                 new ManualDrainWarning(),
                 new PlacementWarnings(),
-                new UnpinnedVolumes(),
                 new RenamedStacks(),
+                new LostValues(),
+                new EmptyStarts(),
                 new StartFirstNeedsCapacity(),
                 new InitializedDatabases(),
+                new SecondServers(),
                 new CertificateLimits(),
                 new LastBackupsFirst(),
                 new TeardownOrder(),
                 new VolumeChecks(),
                 new VolumeWriters(),
+                new SecondWriters(),
                 new AnonymousVolumes(),
+                new FileLosses(),
+                new KeepTaskFiles.First(),
+                new HoldTask.First(),
+                new LostVolumes(),
                 new VolumesAroundHosts.Moves(),
                 new VolumesAroundHosts(),
                 new StrandedCopies(),
@@ -183,7 +202,6 @@ public final class SwarmTypes {
                 new SwarmHandovers(),
                 new ImageChecksBeforeRemovals(),
                 new RequireManagerUnlock(),
-                new NewUnlockKey(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
                 new ServicesAroundNodes(),
@@ -211,11 +229,13 @@ public final class SwarmTypes {
                 SwarmImpact.SURVEY,
                 TaskLocations.SURVEY,
                 MovingTags.SURVEY,
+                InitializedDatabases.SURVEY,
                 KeptImagesAfterReleases.SURVEY,
                 StaleCredentials.SURVEY,
                 StrandedCopies.SURVEY,
                 BindSurvey.SURVEY,
                 VolumeSurvey.SURVEY,
+                MountSurvey.SURVEY,
                 AnonymousVolumes.SURVEY,
                 AnonymousVolumes.COMMAND_SURVEY,
                 AbandonedBackups.SURVEY,

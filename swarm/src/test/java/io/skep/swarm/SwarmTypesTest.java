@@ -32,19 +32,20 @@ class SwarmTypesTest {
 
     @Test
     void every_step_type_has_a_unique_name_for_saved_plans() {
-        List<String> names =
-                SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of()).stream()
-                        .flatMap(type -> type.stepClasses().entrySet().stream())
-                        .distinct() // Secrets and configs share their step types.
-                        .map(Map.Entry::getKey)
-                        .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(86);
+        List<String> names = SwarmTypes.resources(
+                        _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())
+                .stream()
+                .flatMap(type -> type.stepClasses().entrySet().stream())
+                .distinct() // Secrets and configs share their step types.
+                .map(Map.Entry::getKey)
+                .toList();
+        assertThat(names).doesNotHaveDuplicates().hasSize(89);
     }
 
     @Test
     void steps_have_only_components_that_a_plan_can_store() {
-        for (ResourceType type :
-                SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of())) {
+        for (ResourceType type : SwarmTypes.resources(
+                _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())) {
             for (Class<? extends Step> stepType : type.stepClasses().values()) {
                 for (var component : stepType.getRecordComponents()) {
                     // A component with keys is left out of what is stored.
@@ -59,8 +60,8 @@ class SwarmTypesTest {
 
     @Test
     void every_attribute_has_a_description() {
-        for (ResourceType type :
-                SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of())) {
+        for (ResourceType type : SwarmTypes.resources(
+                _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())) {
             assertThat(type.schema().attributes())
                     .extracting(Attribute::description)
                     .allMatch(text -> text.endsWith("."));
@@ -70,7 +71,7 @@ class SwarmTypesTest {
     @Test
     void service_schema_has_the_expected_defaults_and_blocks() {
         ResourceType service = SwarmTypes.resources(
-                        _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of())
+                        _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())
                 .getLast();
         assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.defaultValue()))
                 .contains(

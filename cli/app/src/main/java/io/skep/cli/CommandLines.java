@@ -100,7 +100,9 @@ public final class CommandLines {
         skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
         SessionFlags.hideUnused(skep);
         HelpLayout.apply(skep);
-        return skep.setOverwrittenOptionsAllowed(true)
+        // An argument such as curl's @body.json is meant for the remote command, and names no file of arguments.
+        return skep.setExpandAtFiles(false)
+                .setOverwrittenOptionsAllowed(true)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)

@@ -69,9 +69,11 @@ class HostLifecycleTest {
                         Address.of("engine", "old"),
                         Address.of("firewall", "old"),
                         Address.of("firewall_member", "old"),
+                        Address.of("swarm_firewall", "old"),
                         Address.of("node", "old"),
                         Address.of("node_images", "old"),
                         Address.of("kept_images", "old"),
+                        Address.of("login", "old"),
                         Address.of("prune", "old"),
                         Address.of("job_timers", "old"),
                         Address.of("legacy_swarm", "old"));

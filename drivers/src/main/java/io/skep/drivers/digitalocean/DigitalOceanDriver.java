@@ -89,8 +89,7 @@ public final class DigitalOceanDriver extends CloudDriver
                         CloudId.NETWORK_ID,
                         CloudProfile.UUID_FORMAT,
                         CloudId.FIREWALL_ID,
-                        CloudProfile.UUID_FORMAT),
-                CloudProfile.Firewall.PER_HOST);
+                        CloudProfile.UUID_FORMAT));
     }
 
     @Override

@@ -87,8 +87,7 @@ public final class HetznerDriver extends CloudDriver implements PowerControl, De
                         CloudId.NETWORK_ID,
                         CloudProfile.NUMBER_FORMAT,
                         CloudId.FIREWALL_ID,
-                        CloudProfile.NUMBER_FORMAT),
-                CloudProfile.Firewall.PER_HOST);
+                        CloudProfile.NUMBER_FORMAT));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
@@ -35,13 +36,28 @@ record NeutronPorts(OpenStackClient client) {
         JsonNode port = client.findOrCreate(
                 () -> find(tag),
                 () -> client.post("/ports", Map.of("port", request)).path("port"));
-        String id = port.path("id").asString("");
-        TreeSet<String> currentGroups = new TreeSet<>();
-        port.path("security_groups").forEach(group -> currentGroups.add(group.asString("")));
-        if (!currentGroups.equals(new TreeSet<>(groupIds))) {
-            client.put("/ports/" + id, Map.of("port", Map.of("security_groups", groupIds)));
+        setGroups(port, new TreeSet<>(groupIds));
+        return port.path("id").asString("");
+    }
+
+    void addToGroup(JsonNode port, String groupId) throws RemoteException, InterruptedException {
+        Set<String> groupIds = groupsOf(port);
+        groupIds.add(groupId);
+        setGroups(port, groupIds);
+    }
+
+    private void setGroups(JsonNode port, Set<String> groupIds) throws RemoteException, InterruptedException {
+        if (!groupsOf(port).equals(groupIds)) {
+            client.put(
+                    "/ports/" + port.path("id").asString(""),
+                    Map.of("port", Map.of("security_groups", List.copyOf(groupIds))));
         }
-        return id;
+    }
+
+    private static Set<String> groupsOf(JsonNode port) {
+        Set<String> groupIds = new TreeSet<>();
+        port.path("security_groups").forEach(group -> groupIds.add(group.asString("")));
+        return groupIds;
     }
 
     void ensureFloatingIp(HostTag tag, String poolId, String portId) throws RemoteException, InterruptedException {

@@ -7,84 +7,128 @@ import io.skep.drivers.support.CloudPorts;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Digests;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Manages the security group that a topology's hosts share. It allows swarm traffic among them, and from outside only
- * the ports that their settings open. Callers must serialize changes to it.
+ * Manages a topology's security groups. All hosts are in the shared group, which allows swarm traffic among them. Each set of
+ * openings has an access group, because a project's quota is too low for a group per host. Callers must serialize changes.
  */
 record NeutronSecurityGroups(OpenStackClient client) {
+    private static final Set<OpenPorts> SWARM = OpenPorts.of(CloudAccess.SWARM);
 
+    /** Returns the shared group. */
     Optional<JsonNode> find(Ownership owner) throws RemoteException, InterruptedException {
-        return client
-                .findByDescription(OpenStackMetadata.description(owner), "/security-groups", "security_groups")
-                .stream()
+        return find(OpenStackMetadata.description(owner));
+    }
+
+    private Optional<JsonNode> find(String description) throws RemoteException, InterruptedException {
+        return client.findByDescription(description, "/security-groups", "security_groups").stream()
                 .findFirst();
     }
 
-    /** Creates the group if it is missing and returns its ID. */
-    String ensure(Ownership owner) throws RemoteException, InterruptedException {
-        Map<String, Object> group =
-                Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
+    List<JsonNode> accessGroups(Ownership owner) throws RemoteException, InterruptedException {
+        return client.list("/security-groups", "security_groups").stream()
+                .filter(group -> group.path("description").asString("").startsWith(accessPrefix(owner)))
+                .toList();
+    }
+
+    private static String accessPrefix(Ownership owner) {
+        return OpenStackMetadata.description(owner) + " access ";
+    }
+
+    /** Creates the shared group if it is missing, and returns it. */
+    JsonNode ensure(Ownership owner) throws RemoteException, InterruptedException {
+        return ensure("skep-" + owner.topology(), OpenStackMetadata.description(owner));
+    }
+
+    private JsonNode ensure(String name, String description) throws RemoteException, InterruptedException {
+        Map<String, Object> group = Map.of("name", name, "description", description);
         return client.findOrCreate(
-                        () -> find(owner),
-                        () -> client.post("/security-groups", Map.of("security_group", group))
-                                .path("security_group"))
-                .path("id")
-                .asString("");
+                () -> find(description),
+                () -> client.post("/security-groups", Map.of("security_group", group))
+                        .path("security_group"));
     }
 
-    /** Returns whether a port is in the group, and the group has rules for the given ports and the swarm ports. */
-    static boolean admits(JsonNode group, JsonNode port, Set<OpenPorts> ports) {
-        boolean isMember = port.path("security_groups").valueStream().anyMatch(group.path("id")::equals);
-        return isMember && missingRules(group, ports).isEmpty();
-    }
-
-    /** Adds the inbound rules that the given ports and the swarm ports lack. */
-    void addRules(Ownership owner, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
-        Optional<JsonNode> group = find(owner);
-        if (group.isPresent()) {
-            addMissingRules(group.get(), desired);
+    /** Returns the ID of the group that has exactly these openings, which it creates or repairs. No openings need no group. */
+    Optional<String> ensureAccess(Ownership owner, JsonNode shared, Set<OpenPorts> openings)
+            throws RemoteException, InterruptedException {
+        if (openings.isEmpty()) {
+            return Optional.empty();
         }
+        Set<OpenPorts> rules = comparable(openings);
+        String text = rules.stream().map(OpenPorts::encode).sorted().collect(Collectors.joining(" "));
+        String digest =
+                Digests.hex("SHA-256", text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        JsonNode group = ensure("skep-" + owner.topology() + "-" + digest, accessPrefix(owner) + digest);
+        syncRules(group, shared, rules);
+        return Optional.of(id(group));
     }
 
-    /** Updates the inbound rules to allow exactly the given ports and the swarm ports. */
-    void syncRules(Ownership owner, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
-        Optional<JsonNode> group = find(owner);
-        if (group.isEmpty()) {
-            return;
-        }
-        Set<OpenPorts> allowed = withSwarmPorts(desired);
-        for (JsonNode rule : inboundRules(group.get())) {
-            if (!allowed.contains(parseRule(rule))) {
-                client.delete("/security-group-rules/" + rule.path("id").asString(""));
+    static String id(JsonNode group) {
+        return group.path("id").asString("");
+    }
+
+    static boolean isMember(JsonNode port, JsonNode group) {
+        return port.path("security_groups").valueStream().anyMatch(group.path("id")::equals);
+    }
+
+    /** Returns whether a port is in the shared group, and its groups have rules for the openings and the swarm ports. */
+    static boolean admits(JsonNode shared, List<JsonNode> accessGroups, JsonNode port, Set<OpenPorts> openings) {
+        Set<OpenPorts> rules = rulesOf(shared, shared);
+        accessGroups.stream()
+                .filter(group -> isMember(port, group))
+                .forEach(group -> rules.addAll(rulesOf(group, shared)));
+        return isMember(port, shared) && rules.containsAll(SWARM) && rules.containsAll(comparable(openings));
+    }
+
+    /** Returns what the shared group admits besides swarm traffic. Up to release 0.7, it had the openings of all hosts. */
+    static Set<OpenPorts> sharedOpenings(JsonNode shared) {
+        Set<OpenPorts> rules = rulesOf(shared, shared);
+        rules.removeAll(SWARM);
+        return rules;
+    }
+
+    /** Makes the shared group allow exactly the swarm ports and these openings. */
+    void syncShared(JsonNode shared, Set<OpenPorts> openings) throws RemoteException, InterruptedException {
+        Set<OpenPorts> rules = comparable(openings);
+        rules.addAll(SWARM);
+        syncRules(shared, shared, rules);
+    }
+
+    private void syncRules(JsonNode group, JsonNode shared, Set<OpenPorts> desired)
+            throws RemoteException, InterruptedException {
+        for (JsonNode rule : inboundRules(group)) {
+            if (!desired.contains(parseRule(rule, shared))) {
+                client.delete("/security-group-rules/" + id(rule));
             }
         }
-        addMissingRules(group.get(), desired);
-    }
-
-    private void addMissingRules(JsonNode group, Set<OpenPorts> desired) throws RemoteException, InterruptedException {
-        for (OpenPorts rule : missingRules(group, desired)) {
-            addRule(group.path("id").asString(""), rule.ports(), rule.source());
+        Set<OpenPorts> present = rulesOf(group, shared);
+        for (OpenPorts rule : desired) {
+            if (!present.contains(rule)) {
+                addRule(id(group), id(shared), rule.ports(), rule.source());
+            }
         }
     }
 
-    private static Set<OpenPorts> missingRules(JsonNode group, Set<OpenPorts> desired) {
-        Set<OpenPorts> missing = withSwarmPorts(desired);
-        inboundRules(group).forEach(rule -> missing.remove(parseRule(rule)));
-        return missing;
+    private static Set<OpenPorts> rulesOf(JsonNode group, JsonNode shared) {
+        return inboundRules(group).stream()
+                .map(rule -> parseRule(rule, shared))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Set<OpenPorts> withSwarmPorts(Set<OpenPorts> ports) {
-        Set<OpenPorts> all = new HashSet<>(OpenPorts.of(CloudAccess.SWARM));
-        ports.forEach(rule -> all.add(comparable(rule.ports(), rule.source())));
-        return all;
+    static Set<OpenPorts> comparable(Set<OpenPorts> rules) {
+        return rules.stream()
+                .map(rule -> comparable(rule.ports(), rule.source()))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static List<JsonNode> inboundRules(JsonNode group) {
@@ -94,7 +138,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 .toList();
     }
 
-    private void addRule(String groupId, CloudPorts ports, String source) throws RemoteException, InterruptedException {
+    private void addRule(String groupId, String sharedId, CloudPorts ports, String source)
+            throws RemoteException, InterruptedException {
         TreeMap<String, Object> rule = new TreeMap<>(Map.ofEntries(
                 Map.entry("security_group_id", groupId),
                 Map.entry("direction", "ingress"),
@@ -103,7 +148,7 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 Map.entry("port_range_min", ports.first()),
                 Map.entry("port_range_max", ports.last())));
         if (source.isEmpty()) {
-            rule.put("remote_group_id", groupId);
+            rule.put("remote_group_id", sharedId);
         } else {
             rule.put("remote_ip_prefix", source);
         }
@@ -117,8 +162,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
         }
     }
 
-    private static OpenPorts parseRule(JsonNode rule) {
-        boolean fromMembers = rule.path("remote_group_id").equals(rule.path("security_group_id"));
+    private static OpenPorts parseRule(JsonNode rule, JsonNode shared) {
+        boolean fromMembers = rule.path("remote_group_id").equals(shared.path("id"));
         // Neutron stores the range of all ports as no range.
         CloudPorts ports = CloudPorts.of(
                 rule.path("protocol").asString(""),
@@ -134,19 +179,33 @@ record NeutronSecurityGroups(OpenStackClient client) {
                 ports, Cidr.parse(source).map(Cidr::toCompressedString).orElse(source));
     }
 
-    /** Deletes the group unless a host still uses it. Returns whether the group is gone. */
-    boolean removeIfUnused(Ownership owner) throws RemoteException, InterruptedException {
-        Optional<JsonNode> group = find(owner);
-        while (group.isPresent()) {
-            try {
-                client.delete("/security-groups/" + group.get().path("id").asString(""));
-            } catch (ApiException e) {
-                if (e.status() == 409) {
-                    return false;
-                }
-                throw e;
+    /** Deletes the access groups that no host uses. */
+    void removeUnusedAccess(Ownership owner, List<String> inUse) throws RemoteException, InterruptedException {
+        for (JsonNode group : accessGroups(owner)) {
+            if (!inUse.contains(id(group))) {
+                deleteIfUnused(group);
             }
-            group = find(owner);
+        }
+    }
+
+    /** Deletes the shared group unless a host still uses it. Returns whether the group is gone. */
+    boolean removeIfUnused(Ownership owner) throws RemoteException, InterruptedException {
+        for (Optional<JsonNode> group = find(owner); group.isPresent(); group = find(owner)) {
+            if (!deleteIfUnused(group.get())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean deleteIfUnused(JsonNode group) throws RemoteException, InterruptedException {
+        try {
+            client.delete("/security-groups/" + id(group));
+        } catch (ApiException e) {
+            if (e.status() == 409) {
+                return false;
+            }
+            throw e;
         }
         return true;
     }

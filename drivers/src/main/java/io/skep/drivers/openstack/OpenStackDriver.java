@@ -111,8 +111,7 @@ public final class OpenStackDriver extends CloudDriver implements PowerControl, 
                         CloudId.PORT_ID,
                         CloudProfile.UUID_FORMAT,
                         CloudId.SECURITY_GROUP_ID,
-                        CloudProfile.UUID_FORMAT),
-                CloudProfile.Firewall.SHARED);
+                        CloudProfile.UUID_FORMAT));
     }
 
     @Override

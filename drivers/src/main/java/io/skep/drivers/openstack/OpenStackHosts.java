@@ -10,28 +10,25 @@ import io.skep.drivers.openstack.OpenStackMetadata.OpenPorts;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.HostLabels;
 import io.skep.drivers.support.ShortageException;
-import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.CloudId;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Finds, creates and destroys the hosts in one cloud. The security group, port and floating IP are created before the
- * server, and the port and group are deleted after it, so whatever an interrupted run leaves behind can be found by its
+ * Finds, creates and destroys the hosts in one cloud. The security groups, port and floating IP are created before the
+ * server, and the port and groups are deleted after it, so whatever an interrupted run leaves behind can be found by its
  * description or metadata.
  *
  * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted with
  *     the last host.
- * @param groupLock serializes the changes to the shared security group in this cloud
+ * @param groupLock serializes the changes to the security groups in this cloud
  */
 record OpenStackHosts(
         OpenStackClient client,
@@ -95,7 +92,6 @@ record OpenStackHosts(
                     request.metadata(tag)
                             .replacingOpenPortsOf(running.metadata())
                             .entries());
-            syncSecurityGroup(tag.owner());
             return toFound(site, tag, updated);
         } catch (ShortageException e) {
             throw request.shortage(e);
@@ -148,16 +144,17 @@ record OpenStackHosts(
         ports.removeFloatingIp(tag);
         ports.remove(tag);
         synchronized (groupLock) {
+            groups.removeUnusedAccess(tag.owner(), List.of());
             if (groups.removeIfUnused(tag.owner())) {
                 loginKey(site).remove();
             } else {
-                syncSecurityGroup(tag.owner());
+                sharedOpenings().dropOpeningsOfRemovedHosts(tag.owner());
             }
         }
     }
 
     /**
-     * Creates the host's port, its rules in the security group, and its floating IP if one is configured, so that a lack
+     * Creates the host's port, its security groups, and its floating IP if one is configured, so that a lack
      * of quota shows before there is a server. Returns the port's ID.
      */
     private String ensureNetworking(Site site, HostTag tag, ServerRequest request, boolean hasServer)
@@ -183,11 +180,13 @@ record OpenStackHosts(
         // The lock keeps a concurrent destroy of the last host from removing the group before this host's port uses it.
         synchronized (groupLock) {
             loginKey(site).ensure();
-            groupIds.add(groups.ensure(tag.owner()));
+            JsonNode shared = groups.ensure(tag.owner());
+            sharedOpenings().moveOpeningsOut(tag.owner(), shared);
+            groupIds.add(NeutronSecurityGroups.id(shared));
+            groups.ensureAccess(tag.owner(), shared, OpenPorts.of(settings.openings()))
+                    .ifPresent(groupIds::add);
             portId = ports.ensure(tag, networkId, groupIds);
-            if (!hasServer) {
-                groups.addRules(tag.owner(), OpenPorts.of(settings.openings()));
-            }
+            groups.removeUnusedAccess(tag.owner(), groupIds);
         }
         if (poolId.isPresent()) {
             ports.ensureFloatingIp(tag, poolId.get(), portId);
@@ -195,18 +194,8 @@ record OpenStackHosts(
         return portId;
     }
 
-    /**
-     * Updates the shared security group to allow every port that any host's settings open. The hosts share one group
-     * because projects have a low quota for groups.
-     */
-    private void syncSecurityGroup(Ownership owner) throws RemoteException, InterruptedException {
-        synchronized (groupLock) {
-            Set<OpenPorts> openPorts = new HashSet<>();
-            for (NovaServer server : servers.findOwnedBy(owner)) {
-                openPorts.addAll(server.metadata().openPorts());
-            }
-            groups.syncRules(owner, openPorts);
-        }
+    private SharedOpenings sharedOpenings() {
+        return new SharedOpenings(servers, ports, groups);
     }
 
     private Found toFound(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
@@ -220,10 +209,10 @@ record OpenStackHosts(
                         .map(hostKey -> configured.sshEndpoint(site, address, stored.user(), loginKey(site), hostKey)));
         JsonNode port = ports.find(tag).orElse(MissingNode.getInstance());
         JsonNode group = groups.find(tag.owner()).orElse(MissingNode.getInstance());
-        Found host = CloudAccess.found(
-                server.id(), endpoint, loginKey(site), server.fixedAddress(), observedSettings(server));
-        boolean hasRules =
-                NeutronSecurityGroups.admits(group, port, server.metadata().openPorts());
+        Entries observed = sharedOpenings().addTo(observedSettings(server), tag.owner(), group, server, configured);
+        Found host = CloudAccess.found(server.id(), endpoint, loginKey(site), server.fixedAddress(), observed);
+        boolean hasRules = NeutronSecurityGroups.admits(
+                group, groups.accessGroups(tag.owner()), port, server.metadata().openPorts());
         return CloudAccess.requiringFirewall(host, hasRules)
                 .with(CloudId.INSTANCE_ID, server.id())
                 .with(

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The labels by which skep recognizes what it created: metadata on servers, and the description on all other resources.
  */
 record OpenStackMetadata(Map<String, String> entries) implements HostLabels {
-    /** A rule of the security group. The source is a CIDR range, or empty for the members of the group. */
+    /** A rule of a security group. The source is a CIDR range, or empty for the hosts of the topology. */
     record OpenPorts(CloudPorts ports, String source) {
         static Set<OpenPorts> of(List<Opening> openings) {
             Set<OpenPorts> rules = new LinkedHashSet<>();
@@ -35,7 +35,7 @@ record OpenStackMetadata(Map<String, String> entries) implements HostLabels {
                     CloudPorts.of(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2])), fields[3]);
         }
 
-        private String encode() {
+        String encode() {
             return ports.protocol() + "," + ports.first() + "," + ports.last() + "," + source;
         }
     }

@@ -97,7 +97,7 @@ record QemuDirectory(MachineDirectory machineDirectory) {
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean acceptsKey(LoginKey key) {
-        return key.exists() && key.ensure().equals(metadata().authorizedKey());
+        return key.isOrWas(metadata().authorizedKey());
     }
 
     Found toFound(boolean running, LoginKey key) {

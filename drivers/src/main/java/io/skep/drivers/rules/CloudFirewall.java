@@ -1,20 +1,15 @@
 package io.skep.drivers.rules;
 
-import io.skep.drivers.Driver;
 import io.skep.drivers.host.HostSpec;
 import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.support.CloudAccess;
 import io.skep.drivers.support.CloudPorts;
-import io.skep.drivers.support.CloudProfile;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.util.Collection;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
@@ -31,16 +26,9 @@ public final class CloudFirewall {
         if (resource == null || !isOnlyBehindDriverFirewall(HostSpec.Stored.of(resource.spec()))) {
             return false;
         }
-        Driver driver = Drivers.named(HostSpec.Stored.of(resource.spec()).driver());
-        boolean isShared = CloudProfile.of(driver)
-                .filter(cloud -> cloud.firewall() == CloudProfile.Firewall.SHARED)
-                .isPresent();
-        Collection<Resource> hostsOfFirewall =
-                isShared ? Address.ofKind(resources, Kinds.HOST).values() : List.of(resource);
         Predicate<CloudPorts> overlaps =
                 open -> open.protocol().equals(protocol) && open.first() <= last && first <= open.last();
-        return hostsOfFirewall.stream()
-                .noneMatch(other -> mayOpen(HostSpec.Stored.of(other.spec()).merged(), overlaps));
+        return !mayOpen(HostSpec.Stored.of(resource.spec()).merged(), overlaps);
     }
 
     /** Clients may reach a host in another way if it has the user's own security groups, or no public address. */

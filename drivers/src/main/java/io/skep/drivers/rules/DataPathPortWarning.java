@@ -15,7 +15,7 @@ import io.skep.plans.schema.SpecReader;
 import java.util.List;
 
 /**
- * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
+ * Refuses a new swarm with a custom data path port that a new host's firewall would block. The cloud firewalls that skep
  * creates allow overlay traffic only on the default port.
  */
 public final class DataPathPortWarning implements PlanCheck {
@@ -48,6 +48,8 @@ public final class DataPathPortWarning implements PlanCheck {
                                         + " driver creates opens " + DEFAULT_PORT + "/udp between hosts.")
                         .withHint("Remove data_path_port, or add your own firewall rule that opens " + port
                                 + "/udp between the hosts."))
+                // A swarm that runs with the port has such a rule, or the fault, already.
+                .map(warning -> context.isStored(CLUSTER) ? warning.withoutRefusal() : warning)
                 .toList();
     }
 }

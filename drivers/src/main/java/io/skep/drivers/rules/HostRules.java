@@ -1,5 +1,6 @@
 package io.skep.drivers.rules;
 
+import io.skep.drivers.host.login.RotationRule;
 import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Survey;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class HostRules {
                 new HostNameHandovers(),
                 new UndeclaredJumpVms(),
                 new LoginFiles(),
-                new RenamedHosts());
+                new RenamedHosts(),
+                new RotationRule());
     }
 
     /** Returns the extra reads that the rules and forecasts need. */

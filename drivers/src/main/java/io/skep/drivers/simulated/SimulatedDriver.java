@@ -135,22 +135,21 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Found> existing = find(site, tag);
+        find(site, tag);
         // Earlier releases created simulated machines that need no SSH key. Such a machine stays
         // keyless. Otherwise everyone who shares its topology would suddenly need a copy of the key
-        // file.
-        boolean keyless = existing.isPresent()
-                && SimulatedMachines.requireOpen(site.dataDirectory()).needsNoKey(tag);
+        // file. A machine whose key was rotated keeps its keys too, because only a login changes them.
+        String keys = SimulatedMachines.requireOpen(site.dataDirectory())
+                .existing(tag)
+                .filter(machine -> machine.authorizedKey().isEmpty()
+                        || !loginKey(site).retiredLines().isEmpty())
+                .map(SimulatedMachine::authorizedKey)
+                .orElseGet(loginKey(site)::ensure);
         Settings settings = READER.readKnownParts(site.settings());
         return toFound(
                 site,
                 SimulatedMachines.requireOpen(site.dataDirectory())
-                        .create(
-                                tag,
-                                settings.image(),
-                                encodeFaults(settings.faults()),
-                                settings.boot(),
-                                keyless ? "" : loginKey(site).ensure()));
+                        .create(tag, settings.image(), encodeFaults(settings.faults()), settings.boot(), keys));
     }
 
     /** Encodes the {@code faults} setting in the format that a simulated machine stores. */

@@ -4,6 +4,7 @@ import io.skep.drivers.HostTag;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A machine in a simulation.
@@ -13,7 +14,7 @@ import java.time.Instant;
  * @param image the operating system, such as {@code debian-12}
  * @param faults the faults to inject, such as {@code fail=0.1,seed=7}; empty for none
  * @param bootedAt when the machine starts responding; {@link #NEVER} while it is off
- * @param authorizedKey the public SSH key that may log in; empty for machines of earlier releases, which need none
+ * @param authorizedKey the public SSH keys that may log in, separated by commas; empty for machines of earlier releases, which need none
  * @param moves how often the machine has been given another address
  */
 public record SimulatedMachine(
@@ -21,6 +22,10 @@ public record SimulatedMachine(
 
     /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
+
+    public List<String> authorizedKeys() {
+        return authorizedKey.isEmpty() ? List.of() : List.of(authorizedKey.split(",", -1));
+    }
 
     /** Returns whether the machine is powered off. */
     public boolean isOff() {

@@ -113,9 +113,21 @@ public final class SimulatedMachines {
         return List.copyOf(byName.values());
     }
 
-    synchronized boolean needsNoKey(HostTag tag) {
-        SimulatedMachine machine = byName.get(nameFor(tag));
-        return machine != null && machine.authorizedKey().isEmpty();
+    synchronized Optional<SimulatedMachine> existing(HostTag tag) {
+        return Optional.ofNullable(byName.get(nameFor(tag)));
+    }
+
+    /** Replaces the SSH keys that may log in to a machine. */
+    public synchronized void authorize(int number, List<String> keys) {
+        SimulatedMachine machine = findByNumber(number).orElseThrow();
+        save(new SimulatedMachine(
+                number,
+                machine.tag(),
+                machine.image(),
+                machine.faults(),
+                machine.bootedAt(),
+                String.join(",", keys),
+                machine.moves()));
     }
 
     /** Returns the machine with the given number, which determines its IP address. */

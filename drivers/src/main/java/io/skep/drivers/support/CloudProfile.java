@@ -14,9 +14,8 @@ import java.util.Optional;
  * @param quota the limit that a new account reaches first with such hosts
  * @param idFormats how the cloud's IDs look, as formats for one number. A simulated host that stands in for this
  *     cloud's host makes up its IDs with them.
- * @param firewall which hosts the driver's {@code open_ports} apply to
  */
-public record CloudProfile(Starter starter, StartingQuota quota, Map<CloudId, String> idFormats, Firewall firewall) {
+public record CloudProfile(Starter starter, StartingQuota quota, Map<CloudId, String> idFormats) {
     public static final String NUMBER_FORMAT = "%d";
     public static final String UUID_FORMAT = "00000000-0000-4000-8000-%012d";
 
@@ -50,11 +49,4 @@ public record CloudProfile(Starter starter, StartingQuota quota, Map<CloudId, St
      * @param page where the user sees the account's actual quota
      */
     public record StartingQuota(int limit, int perHost, String unit, String page) {}
-
-    public enum Firewall {
-        /** A host admits only the ports that its own block opens. */
-        PER_HOST,
-        /** The topology's hosts share one firewall, which has the ports of them all. */
-        SHARED
-    }
 }

@@ -110,7 +110,7 @@ record VirtualMachine(Map<String, String> properties, Entries metadata, Entries 
 
     /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean acceptsKey(LoginKey key) {
-        return key.exists() && access.get(AUTHORIZED_KEY).equals(Values.text(key.ensure()));
+        return Values.textOf(access, AUTHORIZED_KEY).filter(key::isOrWas).isPresent();
     }
 
     /** Returns whether a medium is attached to one of the machine's drives. */

@@ -60,14 +60,15 @@ public final class HostWarnings {
             .outsidePlans();
 
     public static final WarningType DATA_PATH_PORT_BLOCKED = WarningType.hazard(
-            Risk.OUTAGE,
-            "data-path-port-blocked",
-            "Overlay traffic may be blocked",
-            "The swarm has a custom `data_path_port`, but the cloud firewall that the driver creates for"
-                    + " new hosts opens only 4789/udp between them. Containers on different nodes then cannot reach"
-                    + " each other over overlay networks.",
-            "Remove `data_path_port`, or add a firewall rule of your own that opens the port between the"
-                    + " hosts, and then accept the warning.");
+                    Risk.OUTAGE,
+                    "data-path-port-blocked",
+                    "Overlay traffic may be blocked",
+                    "The swarm has a custom `data_path_port`, but the cloud firewall that the driver creates for"
+                            + " new hosts opens only 4789/udp between them. Containers on different nodes then cannot reach"
+                            + " each other over overlay networks.",
+                    "Remove `data_path_port`, or add a firewall rule of your own that opens the port between the"
+                            + " hosts, and then accept the warning.")
+            .refusing();
 
     public static final WarningType LOGIN_FILE_CHANGED = WarningType.hazard(
             Risk.LOCKOUT,
@@ -107,6 +108,32 @@ public final class HostWarnings {
                     + " skep cannot follow that VM to a successor, so it loses its route to the hosts behind it.",
             "To replace the VM, first apply a host block for it, and name it with `jump { host ="
                     + " host.NAME }`. To remove it, give the hosts behind it another route.");
+
+    public static final WarningType JUMP_HOST_KEEPS_KEY = WarningType.hazard(
+            Risk.EXPOSURE,
+            "jump-host-keeps-key",
+            "Jump host would keep the old SSH key",
+            "The plan rotates skep's generated SSH key, and a `jump` block uses that key for a machine outside the"
+                    + " topology. skep changes nothing there, so the old key would still log in to it.",
+            "Authorize a key of your own on the jump host, set it as `key` in the `jump` block, and delete skep's key there.");
+
+    public static final WarningType USER_DATA_HAS_OLD_KEY = WarningType.hazard(
+            Risk.EXPOSURE,
+            "user-data-has-old-key",
+            "New VM would accept the old SSH key",
+            "A provider creates a VM from a `cloud_init` that is older than the last rotation of skep's SSH key. The VM"
+                    + " would accept the old key from its first boot until skep revokes it there.",
+            "Add `-replace` for that `cloud_init`, which generates its user data again.");
+
+    public static final WarningType NEW_KEY_NOT_SHARED = WarningType.hazard(
+            Risk.LOCKOUT,
+            "new-key-not-shared",
+            "New SSH key would exist only on this machine",
+            "The plan rotates skep's generated SSH key, and the state is in a remote backend without encryption. Such a"
+                    + " state carries no keys, so every other checkout would be locked out. If this machine is a"
+                    + " pipeline's runner, the only key would be lost with it.",
+            "Set a passphrase and run `skep state rekey` first. Accept the warning if you will copy `.skep/keys` from"
+                    + " this machine to the others.");
 
     private HostWarnings() {}
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
 import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
+import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.text.value.Value.Entries;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,25 @@ public abstract class PoweredContract extends DriverContract {
             driver().destroy(sites().site(settings()), sites().tag("alpha"));
             assertThat(objects()).as(off.name()).isZero();
         }
+    }
+
+    @Test
+    void a_host_stays_as_it_is_when_the_login_key_is_rotated() throws Exception {
+        Site site = sites().site(settings());
+        HostTag tag = sites().tag("alpha");
+        Found created = driver().create(site, tag);
+
+        for (Path key : GeneratedKeys.currentSshKeys(site.dataDirectory())) {
+            new LoginKey(site, key.getFileName().toString().replace("_ed25519", "")).rotate();
+        }
+        driver().updateLoginKey(site, tag);
+
+        assertThat(driver().find(site, tag)).contains(created);
+        assertThat(driver().create(site, tag)).isEqualTo(created);
+        assertThat(driver().create(site, sites().tag("beta")).ready()).isTrue();
+        driver().destroy(site, tag);
+        driver().destroy(site, sites().tag("beta"));
+        assertThat(objects()).isZero();
     }
 
     private List<PowerControl.Power> offStates() {

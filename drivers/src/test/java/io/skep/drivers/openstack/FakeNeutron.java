@@ -80,6 +80,7 @@ final class FakeNeutron {
         List<Map<String, Object>> matches = new ArrayList<>();
         for (Map<String, Object> object : all(kind)) {
             if (query.entrySet().stream()
+                    .filter(each -> !each.getKey().equals("marker"))
                     .allMatch(each ->
                             Objects.toString(object.get(each.getKey()), "").equalsIgnoreCase(each.getValue()))) {
                 TreeMap<String, Object> view = new TreeMap<>(object);

@@ -141,8 +141,8 @@ class OpenStackDriverTest extends PoweredContract {
         assertThat(mutatingRequests().stream().distinct())
                 .containsExactly(
                         "POST /security-groups",
-                        "POST /ports",
                         "POST /security-group-rules",
+                        "POST /ports",
                         "POST /floatingips",
                         "POST /servers");
         JsonNode request = cloud.nova.createRequests.getFirst();
@@ -366,7 +366,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void concurrent_hosts_share_one_group_and_leave_nothing_behind() throws Exception {
+    void concurrent_hosts_share_their_groups_and_leave_nothing_behind() throws Exception {
         Driver sharedDriver = driver();
         List<Future<?>> futures = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -378,7 +378,7 @@ class OpenStackDriverTest extends PoweredContract {
         for (Future<?> future : futures) {
             future.get();
         }
-        assertThat(cloud.neutron.all("security_group")).hasSize(1);
+        assertThat(cloud.neutron.all("security_group")).hasSize(2);
         assertThat(sharedDriver.listHosts(sites().site(Map.of()))).hasSize(8);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < 8; number++) {

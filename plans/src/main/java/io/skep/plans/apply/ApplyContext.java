@@ -77,6 +77,11 @@ public interface ApplyContext extends ReadContext {
     /** Tells the history which image a service gets, unless the image is sensitive. Outside a step, does nothing. */
     default void recordImage(Address service, String image) {}
 
+    /** Returns whether the user has consented to a hazard that only a step can find. */
+    default boolean accepts(Diagnostic hazard) {
+        return false;
+    }
+
     /** Raises a warning, which the apply shows after its last step. Outside an apply, it is a line of progress. */
     default void warn(Diagnostic warning) {
         report(ProgressLine.warning(warning));

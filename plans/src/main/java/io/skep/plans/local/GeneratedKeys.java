@@ -3,9 +3,15 @@ package io.skep.plans.local;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Manages the SSH and TLS keys that skep generates under {@code .skep}.
@@ -21,7 +27,12 @@ public final class GeneratedKeys {
     /** The subdirectory for the CA and the client certificates. */
     public static final String TLS = "tls";
 
+    /** The file for the unlock key of an autolocked swarm. */
+    public static final String UNLOCK_KEY = SSH + "/swarm_unlock_key";
+
     private static final String DATA_DIRECTORY = ".skep";
+    private static final String SSH_SUFFIX = "_ed25519";
+    private static final Pattern RETIRED = Pattern.compile("\\.retired-(\\d{1,9})" + SSH_SUFFIX + "$");
     private static final Map<Path, Runnable> UPLOADERS = new ConcurrentHashMap<>();
 
     private GeneratedKeys() {}
@@ -50,6 +61,57 @@ public final class GeneratedKeys {
     /** Returns whether a path is one at which skep generates an SSH key. */
     public static boolean isSshKey(Path file) {
         return file.toString().matches("(?s)(.*/)?\\.skep/(workspaces/[^/]+/)?keys/[^/]+_ed25519");
+    }
+
+    /** Returns the private key files that drivers log in with, as absolute paths. */
+    public static List<Path> currentSshKeys(Path dataDirectory) {
+        return filesIn(dataDirectory.resolve(SSH).toAbsolutePath().normalize()).stream()
+                .filter(file -> file.toString().endsWith(SSH_SUFFIX) && retirementOf(file) == 0)
+                .toList();
+    }
+
+    /** Returns the earlier keys of a generated key's file, newest first. A host that has missed a rotation accepts one of them. */
+    public static List<Path> retiredSshKeys(Path key) {
+        return key.toString().endsWith(SSH_SUFFIX) && key.resolveSibling("").endsWith(SSH)
+                ? filesIn(key.resolveSibling("")).stream()
+                        .filter(file -> file.equals(retiredFile(key, retirementOf(file))))
+                        .sorted(Comparator.comparingInt(GeneratedKeys::retirementOf)
+                                .reversed())
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the file to which the next rotation copies a key. */
+    public static Path nextRetiredSshKey(Path key) {
+        return retiredFile(
+                key,
+                retiredSshKeys(key).stream()
+                                .mapToInt(GeneratedKeys::retirementOf)
+                                .max()
+                                .orElse(0)
+                        + 1);
+    }
+
+    private static Path retiredFile(Path key, int number) {
+        String name = key.getFileName().toString();
+        return key.resolveSibling(
+                name.substring(0, name.length() - SSH_SUFFIX.length()) + ".retired-" + number + SSH_SUFFIX);
+    }
+
+    /** Returns the number in a retired key's name, or 0 for any other file. */
+    private static int retirementOf(Path file) {
+        Matcher retired = RETIRED.matcher(file.toString());
+        return retired.find() ? Integer.parseInt(retired.group(1)) : 0;
+    }
+
+    private static List<Path> filesIn(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
+        } catch (NoSuchFileException absent) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot list " + directory + ": " + e.getMessage(), e);
+        }
     }
 
     /** Explains how to get a generated SSH key that is missing. The text has no final period. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Converts between paths on this machine and the portable form that states and plans store: relative to the topology's directory, or starting
@@ -62,9 +63,28 @@ public record LocalPaths(Path directory) {
         return inHome ? "~/" + home.relativize(file) : path;
     }
 
-    /** Returns a host's outputs with absolute paths, ready for a connection. */
+    /**
+     * Returns a host's outputs with absolute paths, ready for a connection. A generated key is followed by its retired keys, unless the
+     * outputs have a list of further keys that names it.
+     */
     public Entries resolve(Entries outputs) {
-        return map(outputs, path -> resolve(path).toString());
+        return withRetiredKeys(map(outputs, path -> resolve(path).toString()));
+    }
+
+    private static Entries withRetiredKeys(Entries outputs) {
+        Entries result =
+                outputs.get("via") instanceof Entries via ? outputs.with("via", withRetiredKeys(via)) : outputs;
+        List<String> extraKeys = Values.textsOf(outputs, EXTRA_KEYS);
+        List<String> retired = Values.textOf(outputs, "key").filter(key -> !extraKeys.contains(key)).stream()
+                .flatMap(key -> GeneratedKeys.retiredSshKeys(Path.of(key)).stream())
+                .map(Path::toString)
+                .toList();
+        return retired.isEmpty()
+                ? result
+                : result.with(
+                        EXTRA_KEYS,
+                        Values.texts(Stream.concat(extraKeys.stream(), retired.stream())
+                                .toList()));
     }
 
     /** Applies a function to every path in a host's outputs, including those of its jump hosts. */

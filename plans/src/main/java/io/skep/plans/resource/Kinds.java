@@ -11,6 +11,7 @@ public final class Kinds {
     public static final String ENGINE = "engine";
     public static final String ARCHIVE = "archive";
     public static final String FIREWALL = "firewall";
+    public static final String SWARM_FIREWALL = "swarm_firewall";
     public static final String PACKAGE = "package";
     public static final String RESTIC = "restic";
     public static final String USER = "user";
@@ -51,8 +52,15 @@ public final class Kinds {
     /** The one resource type that serves all kinds for which {@link #isProviderResource} holds. No address has it. */
     public static final String RESOURCE = "resource";
 
-    private static final Set<String> OWN_WITH_UNDERSCORE =
-            Set.of(LEGACY_SWARM, JOB_TIMERS, CLOUD_INIT, CONFIG_NETWORK, KEPT_IMAGES, "firewall_member", "node_images");
+    private static final Set<String> OWN_WITH_UNDERSCORE = Set.of(
+            LEGACY_SWARM,
+            JOB_TIMERS,
+            CLOUD_INIT,
+            CONFIG_NETWORK,
+            KEPT_IMAGES,
+            SWARM_FIREWALL,
+            "firewall_member",
+            "node_images");
 
     private Kinds() {}
 

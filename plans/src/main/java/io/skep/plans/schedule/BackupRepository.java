@@ -4,16 +4,22 @@ import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
 
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.TimeLimits;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +43,28 @@ public record BackupRepository(BackupSpec spec, Ownership owner, Address host) {
 
     public static BackupRepository on(ReadContext context, BackupSpec spec, Address host) {
         return new BackupRepository(spec, context.ownership(), host);
+    }
+
+    /** Returns whether a backup's repository is a directory that no {@code mount} covers, which only its host has. */
+    public static boolean isOnHost(Entries backup, Collection<Entries> mounts) {
+        return backup.get("repository") instanceof Value.Text(String path)
+                && path.startsWith("/")
+                && mounts.stream().noneMatch(mount -> isUnder(backup, mount));
+    }
+
+    /** Returns whether a backup's repository is on its host, given the mounts that a plan leaves. */
+    public static boolean isOnHost(Entries backup, PlanContext context) {
+        return isOnHost(
+                backup,
+                context.desiredAddresses(Kinds.MOUNT).stream()
+                        .flatMap(mount -> context.spec(mount).stream())
+                        .toList());
+    }
+
+    /** Returns whether a backup's repository is a directory on a mount. */
+    public static boolean isUnder(Entries backup, Entries mount) {
+        return backup.get("repository") instanceof Value.Text(String path)
+                && (path + "/").startsWith(Values.textOf(mount, "path").orElse("") + "/");
     }
 
     /** Returns whether this class built the given command. */

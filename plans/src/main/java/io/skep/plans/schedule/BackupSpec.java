@@ -128,7 +128,7 @@ public record BackupSpec(
                             "stop",
                             new Type.Bool(),
                             Values.bool(false),
-                            "Whether the tasks that mount the volume stop during each backup."))
+                            "Whether the tasks that mount the volume stop during each backup, instead of a short pause."))
             .withBlock("drill", /* required= */ false, /* repeated= */ false, DRILL)
             .withBlock(Ping.BLOCK, /* required= */ false, /* repeated= */ false, Ping.SCHEMA);
 

@@ -77,6 +77,7 @@ public record Retention(SortedMap<String, Long> keep) {
                 "",
                 /* atRest= */ false,
                 /* manual= */ false,
+                /* unchecked= */ false,
                 series.getLast().offset());
         Map<String, List<Snapshot>> groups = Stream.concat(series.stream(), Stream.of(coming))
                 .filter(snapshot -> !snapshot.manual())

@@ -24,10 +24,18 @@ import java.util.Optional;
  * @param atRest whether the backup's command was skipped, because nothing used the volume
  * @param manual whether skep started the backup outside the schedule, by {@code skep volume backup} or before removing
  *     the volume
+ * @param unchecked whether skep 0.7.0 or earlier read the files while they may have been in use, so that it may be torn
  * @param offset the offset of the host's time zone, in which restic counts days and weeks
  */
 public record Snapshot(
-        String id, Instant time, Quality quality, String series, boolean atRest, boolean manual, ZoneOffset offset) {
+        String id,
+        Instant time,
+        Quality quality,
+        String series,
+        boolean atRest,
+        boolean manual,
+        boolean unchecked,
+        ZoneOffset offset) {
 
     public static final String LATEST = "latest";
 
@@ -38,7 +46,8 @@ public record Snapshot(
      * Whether a snapshot can be trusted. The scripts on the volume's host record that in a restic tag.
      *
      * <p>A snapshot of a volume without files is {@code EMPTY}, and stays so. Any other snapshot starts as
-     * {@code INCOMPLETE}, and becomes {@code GOOD} when its backup has succeeded.
+     * {@code INCOMPLETE}, and becomes {@code GOOD} when its backup has succeeded, or {@code TORN} if its files may
+     * not be of one moment.
      *
      * <p>A <em>drill</em> tests a snapshot, by restoring it into a scratch volume and running the user's check on it. A
      * failed drill can change {@code GOOD} to {@code FAILED_DRILL}. If the snapshot passes a later drill, it is
@@ -49,6 +58,7 @@ public record Snapshot(
     public enum Quality {
         EMPTY("empty", "has no files"),
         INCOMPLETE("incomplete", "is incomplete"),
+        TORN("torn", "may be torn"),
         GOOD("good", ""),
         FAILED_DRILL("failed-drill", "failed its drill"),
         /**
@@ -87,7 +97,7 @@ public record Snapshot(
     }
 
     private Snapshot withQuality(Quality other) {
-        return new Snapshot(id, time, other, series, atRest, manual, offset);
+        return new Snapshot(id, time, other, series, atRest, manual, unchecked, offset);
     }
 
     /** Returns this snapshot as it counts if its series ended at that time. */
@@ -96,7 +106,8 @@ public record Snapshot(
     }
 
     Snapshot inWholeSeconds() {
-        return new Snapshot(id, time.truncatedTo(ChronoUnit.SECONDS), quality, series, atRest, manual, offset);
+        return new Snapshot(
+                id, time.truncatedTo(ChronoUnit.SECONDS), quality, series, atRest, manual, unchecked, offset);
     }
 
     /** Returns the number of the family, such as 2 for the series 2000 and 2001. */
@@ -209,6 +220,7 @@ public record Snapshot(
     /** Returns a phrase such as {@code snapshot 1a2b3c4d of 2026-01-02T03:00:00Z, which is 5 hours old}. */
     public String describe(Instant now) {
         return "snapshot " + id + " of " + time + ", which is " + age(now) + (isInFuture(now) ? "" : " old")
-                + (isGood() ? "" : " and " + quality.flaw);
+                + (isGood() ? "" : " and " + quality.flaw)
+                + (isGood() && unchecked ? " and may be torn, because an earlier release of skep took it" : "");
     }
 }

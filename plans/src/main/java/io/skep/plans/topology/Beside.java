@@ -4,6 +4,7 @@ import io.skep.plans.text.SourceFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -46,6 +47,11 @@ public interface Beside {
 
     /** Resolves the path of a file. The caller is responsible for reading it and any files that it references. */
     Path path(String relativePath);
+
+    /** Returns the files from which this run takes its variables and the state's passphrase. */
+    default List<Path> secretFiles() {
+        return List.of();
+    }
 
     /** Returns the environment variables of the process. */
     Map<String, String> environment();

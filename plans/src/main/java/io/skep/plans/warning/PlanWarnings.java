@@ -116,24 +116,15 @@ public final class PlanWarnings {
                     + " hook never runs for it.",
             "Correct the entry, or remove it.");
 
-    public static final WarningType STATE_HOLDS_SECRETS = WarningType.hazard(
-            Risk.EXPOSURE,
-            "state-holds-secrets",
-            "Sensitive values in the state",
-            "The state holds values in clear that are now sensitive, usually because they were marked"
-                    + " after they had been applied. Applying the plan replaces them with digests, and restarts"
-                    + " nothing. Earlier generations of the state, saved plans, logs and backups may still hold"
-                    + " them.",
-            "Apply the plan, and rotate the values. The apply lists the generations that still hold them,"
-                    + " unless this warning is accepted.");
-
-    public static final WarningType STATE_LACKS_SENSITIVE_MARKS = WarningType.notice(
-            "state-lacks-sensitive-marks",
-            "Sensitive values are not marked",
-            "The state holds sensitive values that skep needs in clear, and does not yet list them as"
-                    + " sensitive. Until it does, commands that read only the state, such as `skep show`, print"
-                    + " them.",
-            "Apply the plan. It records the marks, and restarts nothing.");
+    public static final WarningType SECRETS_IN_GENERATIONS = WarningType.hazard(
+                    Risk.EXPOSURE,
+                    "secrets-in-generations",
+                    "Earlier generations hold secrets",
+                    "When a value becomes sensitive, the apply also removes it from the earlier generations of the"
+                            + " state. skep could not read or write one of their files, which may still hold the value.",
+                    "Change the value. Delete a file that skep cannot read. After a failed write, apply again.")
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType JOURNAL_TRUNCATED = WarningType.notice(
                     "journal-truncated",
@@ -162,7 +153,8 @@ public final class PlanWarnings {
                             + " to the hosts nor sign certificates.",
                     "Set the key that they were encrypted with, as the current key or as a `fallback`, or make"
                             + " `.skep` writable.")
-            .outsidePlans();
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType STATE_NAMED_BY_DIRECTORY = WarningType.notice(
                     "state-named-by-directory",

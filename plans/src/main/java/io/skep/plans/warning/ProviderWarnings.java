@@ -88,6 +88,7 @@ public final class ProviderWarnings {
                     "Before you apply, check that the state and the files are the newest, and that skep gets the"
                             + " same variables, account and region as Terraform. To keep a tainted object, run `tofu"
                             + " untaint` for it, and adopt the state again.")
+            .withoutRefusal()
             .outsidePlans();
 
     public static final WarningType TERRAFORM_CHANGES_PENDING = WarningType.notice(

@@ -33,25 +33,16 @@ public final class TopologyWarnings {
             "skep stores most sensitive values only as digests. It needs some fields later, such as a"
                     + " host's address and user, so the state and saved plans hold their values. Commands hide such"
                     + " a value where they can recognize it.",
-            "If the value is no secret, wrap it in `nonsensitive(...)`. Otherwise encrypt the state, and"
-                    + " then accept the warning in the block.");
-
-    public static final WarningType ENCRYPTION_NOT_ENFORCED = WarningType.hazard(
-            Risk.EXPOSURE,
-            "encryption-not-enforced",
-            "Encryption is not enforced",
-            "The `enforced` argument of the state's `encryption` block is neither true nor false, so skep"
-                    + " treats it as false. A run without a key may then write the state in clear.",
-            "Write `enforced = true` or `enforced = false`.");
+            "If the value is no secret, wrap it in `nonsensitive(...)`. Otherwise encrypt the state.");
 
     public static final WarningType REMOVED_WITHOUT_LIFECYCLE = WarningType.hazard(
             Risk.DATA,
             "removed-without-lifecycle",
             "Removed block without lifecycle",
-            "A `removed` block in a `.tf` file has no `lifecycle` block. skep then destroys what the"
+            "A `removed` block in a `.tf` file has no `lifecycle` block. The plan would destroy what the"
                     + " block names, as Terraform does, whereas OpenTofu only forgets it.",
-            "Add `lifecycle { destroy = true }` to destroy the object, or `lifecycle { destroy = false }`"
-                    + " to keep it.");
+            "Add `lifecycle { destroy = false }` to keep the object, or `lifecycle { destroy = true }`"
+                    + " to destroy it.");
 
     public static final WarningType INVALID_ENFORCEMENT = WarningType.notice(
             "invalid-enforcement",
@@ -121,11 +112,13 @@ public final class TopologyWarnings {
                     "Replace it with a regular space. If it belongs to the text, put that text in quotes.")
             .outsidePlans();
 
-    public static final WarningType FILE_NAME_CASE = WarningType.notice(
+    public static final WarningType FILE_NAME_CASE = WarningType.hazard(
+                    Risk.DATA,
                     "file-name-case",
                     "File is ignored",
                     "skep would read this topology or variable file if its name were in lowercase, as in `main.hcl` for"
-                            + " `main.HCL`. Letter case counts on every operating system.",
+                            + " `main.HCL`. Letter case counts on every operating system. A plan that destroys anything is refused,"
+                            + " because that file may declare it.",
                     "Rename the file. If it is not meant for skep, accept the warning in the `skep` block.")
             .outsidePlans();
 

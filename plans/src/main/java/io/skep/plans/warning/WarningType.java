@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param title the summary of an occurrence, without a period
  * @param cause full sentences on when skep warns, and on what happens if nothing is done
  * @param remedy full sentences on what to do, and on when to accept the warning instead
+ * @param refuses whether an occurrence stops a run unless the user accepts it. See {@link Diagnostic#withoutRefusal}.
  * @param raisedByPlans whether reading the topology or planning raises it, as opposed to an apply or another command
  * @param remainingWork see {@link #leaving}
  */
@@ -26,6 +27,7 @@ public record WarningType(
         String title,
         String cause,
         String remedy,
+        boolean refuses,
         boolean raisedByPlans,
         Optional<String> remainingWork) {
     /** Declares a warning about data, exposure, an outage, a lock-out or an apply that will fail. */
@@ -33,12 +35,12 @@ public record WarningType(
         if (!risk.isHazard()) {
             throw new IllegalArgumentException("a hazard needs a risk: " + id);
         }
-        return new WarningType(id, risk, title, cause, remedy, true, Optional.empty());
+        return new WarningType(id, risk, title, cause, remedy, risk.needsConsent(), true, Optional.empty());
     }
 
     /** Declares a warning that endangers nothing. */
     public static WarningType notice(String id, String title, String cause, String remedy) {
-        return new WarningType(id, Risk.NONE, title, cause, remedy, true, Optional.empty());
+        return new WarningType(id, Risk.NONE, title, cause, remedy, false, true, Optional.empty());
     }
 
     /**
@@ -46,7 +48,17 @@ public record WarningType(
      * plan does not report its acceptance as unused.
      */
     public WarningType outsidePlans() {
-        return new WarningType(id, risk, title, cause, remedy, false, remainingWork);
+        return new WarningType(id, risk, title, cause, remedy, refuses, false, remainingWork);
+    }
+
+    /** Returns this declaration for a hazard that lets a run go on, because the user has asked for it or skep cannot change it. */
+    public WarningType withoutRefusal() {
+        return new WarningType(id, risk, title, cause, remedy, false, raisedByPlans, remainingWork);
+    }
+
+    /** Returns this declaration for an outage that needs consent, because the run is known not to achieve what it should. */
+    public WarningType refusing() {
+        return new WarningType(id, risk, title, cause, remedy, true, raisedByPlans, remainingWork);
     }
 
     /**
@@ -56,7 +68,7 @@ public record WarningType(
      * @param work full sentences on what is left, and on how to finish it
      */
     public WarningType leaving(String work) {
-        return new WarningType(id, risk, title, cause, remedy, raisedByPlans, Optional.of(work));
+        return new WarningType(id, risk, title, cause, remedy, refuses, raisedByPlans, Optional.of(work));
     }
 
     /** Creates an occurrence that is about no resource, so that only the whole topology can accept it. */
@@ -88,7 +100,7 @@ public record WarningType(
     public Diagnostic insteadOf(Diagnostic error, Collection<Address> resources) {
         List<String> addresses =
                 resources.stream().distinct().sorted().map(Address::toString).toList();
-        return error.asWarning(new WarningTag(id, risk, addresses));
+        return error.asWarning(new WarningTag(id, risk, addresses, refuses));
     }
 
     /** Returns whether a diagnostic is an occurrence of this warning. */

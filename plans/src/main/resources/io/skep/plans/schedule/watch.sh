@@ -6,6 +6,9 @@
 # a short outage, and ends after $lengthy seconds of silence. Silence is reported after $notice seconds.
 brief=45 lengthy=900 notice=30 interval=3 invested=false watched=''
 
+# A command that must keep succeeding during a run, and otherwise sets $cause.
+condition=:
+
 # Sets $clock to seconds that no change of the date affects.
 read_clock() { IFS=' ' read -r clock _ < /proc/uptime; clock=${clock%.*}; }
 
@@ -77,15 +80,16 @@ watch() { # LOG COMMAND...
     output=$1
     shift
     : > "$output"
-    "$@" < /dev/null >> "$output" 2>&1 8>&- 9>&- &
+    "$@" < /dev/null >> "$output" 2>&1 6>&- 7>&- 8>&- 9>&- &
     watched=$! shown=0 mark=0 cause='' told='' pause=0.05 status=0
     read_clock
     examined=$clock marked=$clock moved=$clock worked=$clock
     while kill -0 "$watched" 2> /dev/null; do
         sleep $pause 2> /dev/null || sleep 1
+        $condition || { end_watched; status=124; break; }
         read_clock
         [ $((clock - examined)) -ge $interval ] || continue
-        examined=$clock pause=1
+        examined=$clock pause=0.25
         relay "$output"
         examine "$output" || { end_watched; status=124; break; }
         [ "$cause" = "$told" ] || report_trouble "$cause"

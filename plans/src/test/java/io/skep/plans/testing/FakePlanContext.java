@@ -182,6 +182,11 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isDeclared(Address address) {
+        return spec(address).isPresent();
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return false;
     }

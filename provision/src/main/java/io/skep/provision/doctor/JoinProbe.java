@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tests the swarm ports between the hosts that are about to join and the other nodes. A host is skipped if the address
@@ -93,7 +94,8 @@ record JoinProbe(List<ProbeEndpoint> endpoints, Set<String> joining, List<SwarmP
     }
 
     private static boolean hasFirewall(ReadContext context, Address host) {
-        return context.observed(host.as(Kinds.FIREWALL)) instanceof Observed.Present;
+        return Stream.of(Kinds.FIREWALL, Kinds.SWARM_FIREWALL)
+                .anyMatch(kind -> context.observed(host.as(kind)) instanceof Observed.Present);
     }
 
     /** Returns whether there is a joining host and at least one other host to probe. */

@@ -54,15 +54,17 @@ final class PortScripts {
             """;
 
     /**
-     * Runs the receiver, with a rule in skep's own firewall for as long as it takes. The shell outlives a lost
+     * Runs the receiver, with the rule's sources admitted by skep's own firewalls for as long as it takes. The shell outlives a lost
      * connection, so the table always ends as it began.
      */
     private static final String WITH_RULE = """
             rule=$1; shift
             trap '' HUP PIPE
-            handle=
-            trap '[ -z "$handle" ] || nft delete rule inet skep input handle "$handle"' EXIT
+            handle= control=/etc/skep/swarm-firewall/control
+            admit() { [ -z "$rule" ] || [ ! -e $control ] || sh $control load "$@"; }
+            trap 'admit; [ -z "$handle" ] || nft delete rule inet skep input handle "$handle"' EXIT
             trap 'exit 1' INT TERM
+            admit $(echo "${rule%%\\}*}" | tr -cd '0-9. ') || exit 1
             if [ -n "$rule" ] && nft list chain inet skep input > /dev/null 2>&1; then
               added=$(nft --echo --handle "insert rule inet skep input $rule") || exit 1
               handle=$(echo "$added" | sed -n 's/.* rule .*# handle //p')

@@ -18,6 +18,7 @@ import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.provision.engine.daemon.EngineStatus;
 import io.skep.provision.engine.daemon.EngineTls;
+import io.skep.provision.engine.daemon.ForeignSettings;
 import io.skep.provision.engine.daemon.Rootless;
 import io.skep.provision.engine.daemon.ServiceDropIn;
 import io.skep.provision.engine.daemon.security.DockerGroup;
@@ -245,7 +246,7 @@ record EngineRefresher(
     /** Returns the values that the host's files hold for the managed attributes. */
     private Entries observedSettings(EngineFiles files) {
 
-        return DaemonSettings.observe(files.daemonJson(), managedAttributes)
+        Entries found = DaemonSettings.observe(files.daemonJson(), managedAttributes)
                 .overlaidWith(ServiceDropIn.parse(
                         files.environmentFile(),
                         EngineSpec.of(managedAttributes)
@@ -253,6 +254,9 @@ record EngineRefresher(
                                 .known()
                                 .entries()
                                 .keySet()));
+        // The stored spec comes first, because a plan and its apply must observe the same, and ignore_changes alters
+        // the desired one.
+        return ForeignSettings.hide(found, target.stored().or(target::desired).orElse(Entries.NONE));
     }
 
     /**

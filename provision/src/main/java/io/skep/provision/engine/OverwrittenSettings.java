@@ -13,8 +13,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.daemon.ForeignSettings;
 import io.skep.provision.engine.daemon.security.Hardening;
-import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.EnginePart;
@@ -53,7 +53,10 @@ public final class OverwrittenSettings {
         return JsonValues.parseObject(EngineFiles.readText(host, EngineFiles.DAEMON_JSON))
                 .filter(_ -> !Hardening.daemonSettings(engine.spec()).entries().isEmpty())
                 .flatMap(file -> warning(
-                        engine.address(), differences(engine.spec(), DaemonSettings.observe(file, engine.spec()))));
+                        engine.address(),
+                        differences(
+                                engine.spec(),
+                                ForeignSettings.hide(DaemonSettings.observe(file, engine.spec()), engine.spec()))));
     }
 
     /** Returns a warning that lists the values that would be lost, or empty if the differences only add values. */
@@ -61,8 +64,8 @@ public final class OverwrittenSettings {
         List<String> lines = differences.stream()
                 .filter(difference -> !(difference.before() instanceof Value.Nothing)
                         && !NON_SETTING_ATTRIBUTES.contains(EnginePart.topLevelAttribute(difference)))
-                .map(difference -> "  " + difference.path() + ": " + format(difference, difference.before()) + " -> "
-                        + format(difference, difference.after()))
+                .map(difference -> "  " + difference.path() + ": " + ValuePrinter.print(difference.before()) + " -> "
+                        + ValuePrinter.print(difference.after()))
                 .toList();
         return lines.isEmpty()
                 ? Optional.empty()
@@ -71,17 +74,7 @@ public final class OverwrittenSettings {
                                 engine,
                                 "The topology replaces these values on " + engine.label() + ":\n"
                                         + String.join("\n", lines))
-                        .withHint("To keep a value, add it to the engine block."));
-    }
-
-    /**
-     * Formats a value, or hides it if it may hold a credential. A value found on a host is never
-     * marked as sensitive, so it would otherwise end up in the warning, which saved plans store.
-     */
-    private static String format(Difference difference, Value value) {
-        String text = ValuePrinter.print(value);
-        return !(value instanceof Value.Nothing) && DaemonKeys.mayHoldCredential(difference.path() + " " + text)
-                ? "(sensitive value)"
-                : text;
+                        .withHint("To keep a value, copy it from " + EngineFiles.DAEMON_JSON
+                                + " into the engine block."));
     }
 }

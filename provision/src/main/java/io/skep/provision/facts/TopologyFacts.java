@@ -69,7 +69,11 @@ public final class TopologyFacts {
 
     /** The swarm's spec. */
     public record Swarm(
-            @Named("data_path_port") MaybeKnown<Integer> givenDataPathPort, PartlyKnown<List<String>> defaultAddrPool) {
+            @Named("data_path_port") MaybeKnown<Integer> givenDataPathPort,
+            PartlyKnown<List<String>> defaultAddrPool,
+            MaybeKnown<Boolean> encryptDataPath) {
+        public static final Address ADDRESS = Address.of(Kinds.SWARM, "cluster");
+
         private static final SpecReader<Swarm> READER = SpecReader.of(Swarm.class);
 
         /**
@@ -82,7 +86,7 @@ public final class TopologyFacts {
 
         /** Returns the swarm of a topology, with Docker's defaults if it declares none. */
         public static Swarm in(Map<Address, Resource> resources) {
-            Resource swarm = resources.get(Address.of(Kinds.SWARM, "cluster"));
+            Resource swarm = resources.get(ADDRESS);
             return READER.read(swarm == null ? Entries.NONE : swarm.spec());
         }
     }

@@ -34,7 +34,7 @@ public record AdmitMember(Address address, Entries spec) implements Step.Harmles
         }
         SortedSet<String> all = Members.current(context, Set.of(address));
         all.addAll(own);
-        Members.publish(context, context.outputs(FirewallType.KIND).keySet(), all);
+        Members.publish(context, all);
         return Entries.NONE.with(Members.ADDRESSES, Values.texts(List.copyOf(own)));
     }
 }

@@ -75,8 +75,9 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
         if (!status.has("nft")) {
             installNftables(context, host, facts);
         }
-        FirewallScripts.requireSuccess(host.run(FirewallScripts.INSTALL), target(), "cannot install the firewall");
-        Members.write(host, target(), resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
+        FirewallScripts.requireSuccess(
+                host.run(RuleService.FIREWALL.install()), target(), "cannot install the firewall");
+        Members.write(host, address, resolved.member() ? Members.current(context, Set.of()) : new TreeSet<>());
         CommandResult trial = tryRules(host, Ruleset.render(resolved, status));
         FirewallScripts.requireSuccess(
                 trial,
@@ -88,7 +89,8 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
 
     @RequiresEffect(Effect.ClosesPorts.class)
     private static CommandResult tryRules(Connection host, String rules) throws RemoteException, InterruptedException {
-        return host.run(FirewallScripts.withFile(FirewallScripts.TRY, rules));
+        return host.run(
+                FirewallScripts.withFile(RuleService.FIREWALL.startTrial(FirewallScripts.trialSeconds()), rules));
     }
 
     private void installNftables(ApplyContext context, Connection host, HostFacts facts)
@@ -114,7 +116,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
     private void confirm(Connection host, String trial) throws RemoteException, InterruptedException {
         CommandResult result;
         try {
-            result = host.runOnNewConnection(FirewallScripts.confirm(trial));
+            result = host.runOnNewConnection(RuleService.FIREWALL.confirm(trial));
         } catch (RemoteException failure) {
             throw new RemoteException(
                             address.label() + ": skep cannot open a new connection with the new firewall rules ("
@@ -138,7 +140,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
     private static String undo(Connection host, String trial) throws InterruptedException {
         String byTimer = "The host undoes the change within " + FirewallScripts.trialSeconds() + " s";
         try {
-            return host.run(FirewallScripts.undo(trial)).isSuccess() ? "The change was undone" : byTimer;
+            return host.run(RuleService.FIREWALL.undo(trial)).isSuccess() ? "The change was undone" : byTimer;
         } catch (RemoteException lost) {
             return byTimer;
         }

@@ -76,7 +76,7 @@ public final class FirewallBlock implements NestedBlockType {
 
     @Override
     public Set<String> kinds() {
-        return Set.of(FirewallType.KIND, MemberType.KIND);
+        return Set.of(FirewallType.KIND, MemberType.KIND, Kinds.SWARM_FIREWALL);
     }
 
     @Override
@@ -206,7 +206,7 @@ public final class FirewallBlock implements NestedBlockType {
      * the swarm. Workers open the manager port too, so that a promotion needs no change to the
      * firewall.
      */
-    private static Value swarmPorts(SortedMap<Address, Resource> resources, Address address) {
+    public static Value swarmPorts(SortedMap<Address, Resource> resources, Address address) {
         Resource node = resources.get(address);
         if (node == null) {
             return Value.NOTHING;

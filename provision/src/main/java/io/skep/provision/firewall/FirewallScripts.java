@@ -11,7 +11,6 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The commands that change a host's firewall. New rules start as a trial, which both a timer and a reboot undo. A
@@ -20,13 +19,10 @@ import java.util.stream.Stream;
  * <p>Under SELinux, an {@code nft} that a service starts may use files in {@code /etc} and pipes, but nothing in {@code
  * /run}. Loading writes only to {@code /run}, so it works with a full or read-only disk.
  */
-final class FirewallScripts {
+public final class FirewallScripts {
 
     static final int TRIAL_SECONDS = 60;
     static final String DIRECTORY = "/etc/skep/firewall";
-
-    private static final String CONTROL_PATH = DIRECTORY + "/control";
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     static final String CONTROL = """
             # Managed by skep. `sh control load` restores the confirmed rules.
@@ -93,84 +89,6 @@ final class FirewallScripts {
             """.replace("TRIAL_SECONDS", Integer.toString(TRIAL_SECONDS));
 
     /**
-     * Installs the control script and the service that runs it at boot. The distribution's nftables service flushes
-     * every table when it starts, reloads or stops, so a drop-in makes it load the rules again. A dependency between the
-     * units would miss a reload that arrives while this service is starting. Another drop-in adapts the rules to the
-     * version of the engine that starts. The script is written last, because it marks the installation as current.
-     */
-    static final Command INSTALL = Command.mutating("sh", "-c", """
-        set -eu
-        mkdir -p /etc/skep/firewall
-        if [ -d /run/systemd/system ]; then
-          cat > /etc/systemd/system/skep-firewall.service << 'END'
-        [Unit]
-        Description=Firewall managed by skep
-        DefaultDependencies=no
-        Wants=network-pre.target
-        After=local-fs.target nftables.service
-        Before=network-pre.target docker.service
-
-        [Service]
-        Type=oneshot
-        RemainAfterExit=yes
-        ExecStart=/bin/sh /etc/skep/firewall/control load
-
-        [Install]
-        WantedBy=multi-user.target
-        END
-          mkdir -p /etc/systemd/system/nftables.service.d /etc/systemd/system/docker.service.d
-          cat > /etc/systemd/system/nftables.service.d/skep-firewall.conf << 'END'
-        [Service]
-        ExecStartPost=-/bin/sh /etc/skep/firewall/control load
-        ExecReload=-/bin/sh /etc/skep/firewall/control load
-        ExecStopPost=-/bin/sh /etc/skep/firewall/control load
-        END
-          cat > /etc/systemd/system/docker.service.d/skep-firewall.conf << 'END'
-        [Service]
-        ExecStartPre=-/bin/sh /etc/skep/firewall/control engine
-        END
-          systemctl daemon-reload
-          systemctl enable --quiet skep-firewall
-        else
-          cat > /etc/init.d/skep-firewall << 'END'
-        #!/sbin/openrc-run
-        description="Firewall managed by skep"
-        depend() { need localmount; after nftables; before net docker; }
-        start() { sh /etc/skep/firewall/control load; }
-        END
-          chmod 755 /etc/init.d/skep-firewall
-          rc-update add skep-firewall default
-        fi
-        printf %s "$1" > /etc/skep/firewall/control.new
-        sync /etc/skep/firewall/control.new
-        mv /etc/skep/firewall/control.new /etc/skep/firewall/control
-        """, "sh", CONTROL);
-
-    static final Command REMOVE = Command.mutating("sh", "-c", """
-        set -eu
-        if [ -e /etc/systemd/system/skep-firewall.service ]; then
-          systemctl disable --quiet --now skep-firewall
-          for directory in /etc/systemd/system/nftables.service.d /etc/systemd/system/docker.service.d; do
-            rm -f $directory/skep-firewall.conf
-            [ ! -d $directory ] || [ -n "$(ls -A $directory)" ] || rmdir $directory
-          done
-          rm /etc/systemd/system/skep-firewall.service
-          systemctl daemon-reload
-        fi
-        rm -f /etc/runlevels/default/skep-firewall /etc/init.d/skep-firewall
-        printf %s "$1" | sh -s remove
-        """, "sh", CONTROL);
-
-    /** Replaces the members with those in the input. Does nothing on a host whose firewall is gone. */
-    static final Command SET_MEMBERS = Command.mutating(
-            "sh",
-            "-c",
-            "if [ -e " + CONTROL_PATH + " ]; then sh " + CONTROL_PATH + " members; else cat > /dev/null; fi");
-
-    /** Starts the timer, loads the rules in the input and prints the ID of the trial. */
-    static final Command TRY = control("try", Long.toString(trialSeconds()));
-
-    /**
      * nft lists protocols by number until netbase provides their names, and by name afterwards, which would read as drift.
      * Debian's nftables only recommends netbase, and the engine's packages install it later.
      */
@@ -181,24 +99,16 @@ final class FirewallScripts {
 
     private FirewallScripts() {}
 
-    static long trialSeconds() {
+    public static long trialSeconds() {
         return TimeLimits.scale(Duration.ofSeconds(TRIAL_SECONDS)).toSeconds();
     }
 
-    static Command confirm(String trial) {
-        return control("confirm", trial);
-    }
-
-    static Command undo(String trial) {
-        return control("undo", trial);
-    }
-
     /** Appends the line by which the host recognizes a complete upload. */
-    static String file(String content) {
+    public static String file(String content) {
         return content + "# end\n";
     }
 
-    static Command withFile(Command command, String content) {
+    public static Command withFile(Command command, String content) {
         return command.withInput(file(content).getBytes(StandardCharsets.UTF_8));
     }
 
@@ -215,16 +125,10 @@ final class FirewallScripts {
         };
     }
 
-    static void requireSuccess(CommandResult result, Address host, String failure) throws RemoteException {
+    public static void requireSuccess(CommandResult result, Address host, String failure) throws RemoteException {
         if (!result.isSuccess()) {
             String reason = result.stderr().isBlank() ? result.stdout() : result.stderr();
             throw new RemoteException(host.label() + ": " + failure + ": " + reason.strip(), false);
         }
-    }
-
-    private static Command control(String... args) {
-        return Command.mutating(Stream.concat(Stream.of("sh", CONTROL_PATH), Stream.of(args))
-                        .toArray(String[]::new))
-                .withTimeout(TIMEOUT);
     }
 }

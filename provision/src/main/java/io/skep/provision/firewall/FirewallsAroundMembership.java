@@ -12,6 +12,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.facts.TopologyFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,9 +98,8 @@ public final class FirewallsAroundMembership implements OrderRule {
     /** A port that a firewall is to close must not be public until then. */
     private static void closeBeforePublishing(StepGraph graph, PlanContext context, List<Node> configurations) {
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-            List<FirewallPort> ports = ClosedPortWarning.publishedPorts(
-                    context.spec(service).orElse(Entries.NONE), /* withHostMode= */ true);
-            if (!ports.isEmpty()) {
+            Entries spec = context.spec(service).orElse(Entries.NONE);
+            if (!TopologyFacts.Service.of(spec).ports().isEmpty()) {
                 order(graph, configurations, graph.steps(service));
             }
         }

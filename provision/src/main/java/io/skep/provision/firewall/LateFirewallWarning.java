@@ -12,7 +12,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 
-/** Warns of a node that runs tasks without its firewall, because the rules name a host that is replaced after it. */
+/** Refuses a plan in which a node runs tasks without its firewall, because the rules name a host that is replaced after it. */
 public final class LateFirewallWarning implements OrderRule {
 
     @Override
@@ -42,6 +42,6 @@ public final class LateFirewallWarning implements OrderRule {
                         firewall,
                         firewall.label() + " joins the swarm before it has its firewall, whose rules need an address"
                                 + " that is known only later in this apply.")
-                .withHint("If this plan replaces several hosts, replace one in each apply.");
+                .withHint("If this plan replaces several hosts, change one host in each apply.");
     }
 }

@@ -35,12 +35,15 @@ public final class MemberType implements ResourceType, Diffing, OnHosts, Rehears
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = "firewall_member";
 
+    /** The attribute in which a manager's member lists the addresses to admit besides those of the topology's hosts. */
+    public static final String OTHERS = "others";
+
     private static final List<String> NODE_ADDRESSES = List.of("advertise_addr", "data_path_addr");
 
     private static final String ADMITTED = "admitted";
 
     /** Returns a node's member. Its spec lists the host's WireGuard addresses, so that it is admitted again when they change. */
-    static Resource resource(Resource node, List<Resource> tunnels) {
+    public static Resource resource(Resource node, List<Resource> tunnels) {
         Entries spec = Entries.NONE.with(ADMITTED, Values.bool(true));
         for (String name : NODE_ADDRESSES) {
             spec = spec.with(name, node.spec().get(name));

@@ -14,10 +14,10 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.TopologyFacts;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the addresses of the swarm's members, and sends them to the firewalls. */
-final class Members {
+public final class Members {
 
     static final String ADDRESSES = "addresses";
 
@@ -57,9 +57,10 @@ final class Members {
     /**
      * Returns the addresses from which a member's packets may arrive. These include the addresses
      * of all its interfaces, because its routes may choose any of them. They also include the
-     * addresses that it advertises, which differ from those behind NAT.
+     * addresses that it advertises, which differ from those behind NAT, and those that it lists for other machines.
      */
-    static SortedSet<String> addressesOf(ReadContext context, ReadOnlyConnection connection, Address host, Entries spec)
+    public static SortedSet<String> addressesOf(
+            ReadContext context, ReadOnlyConnection connection, Address host, Entries spec)
             throws RemoteException, InterruptedException {
         List<String> candidates = new ArrayList<>();
         // A host without `ip` prints nothing, which leaves the addresses that the topology knows.
@@ -72,7 +73,8 @@ final class Members {
                 .filter(line ->
                         line.matches() && !DOCKER_BRIDGE.matcher(line.group(1)).matches())
                 .forEach(line -> candidates.add(line.group(2)));
-        HostOutputs.of(context.outputs(host)).privateAddress().ifPresent(candidates::add);
+        HostOutputs.of(context.outputs(host)).internalAddress().ifPresent(candidates::add);
+        candidates.addAll(Values.textsOf(spec, MemberType.OTHERS));
         TopologyFacts.SwarmNode node = TopologyFacts.SwarmNode.of(spec);
         node.advertiseAddr().known().ifPresent(candidates::add);
         node.dataPathAddr().known().ifPresent(candidates::add);
@@ -95,7 +97,7 @@ final class Members {
      * addresses. A node can be missing there because {@code -target} selected only a firewall, for example. A new
      * firewall must not cut such a node off.
      */
-    static SortedSet<String> current(ReadContext context, Set<Address> excluded) {
+    public static SortedSet<String> current(ReadContext context, Set<Address> excluded) {
         List<String> addresses = new ArrayList<>(recorded(context, excluded));
         context.outputs(Kinds.NODE).forEach((node, outputs) -> {
             Address member = node.as(MemberType.KIND);
@@ -109,23 +111,27 @@ final class Members {
     }
 
     /**
-     * Writes the members' addresses to each given firewall whose host is in the swarm. Skips hosts that are still down.
+     * Writes the members' addresses to each firewall of either kind whose host is in the swarm. Skips hosts that are still down.
      */
-    static void publish(ApplyContext context, Collection<Address> firewalls, SortedSet<String> addresses)
+    static void publish(ApplyContext context, SortedSet<String> addresses)
             throws RemoteException, InterruptedException {
+        List<Address> firewalls =
+                new ArrayList<>(context.outputs(Kinds.FIREWALL).keySet());
+        firewalls.addAll(context.outputs(Kinds.SWARM_FIREWALL).keySet());
         for (Address firewall : firewalls) {
             Address host = firewall.host();
             if (FirewallSpec.of(context.outputs(firewall)).member() && !isStillDown(context, firewall)) {
-                write(context.connect(host), host, addresses);
+                write(context.connect(host), firewall, addresses);
             }
         }
     }
 
-    static void write(Connection connection, Address host, SortedSet<String> addresses)
+    public static void write(Connection connection, Address firewall, SortedSet<String> addresses)
             throws RemoteException, InterruptedException {
+        RuleService service = RuleService.of(firewall);
         FirewallScripts.requireSuccess(
-                connection.run(FirewallScripts.withFile(FirewallScripts.SET_MEMBERS, Ruleset.members(addresses))),
-                host,
+                connection.run(FirewallScripts.withFile(service.setMembers(), service.members(addresses))),
+                firewall.host(),
                 "cannot update the swarm's members in the firewall");
     }
 
@@ -147,10 +153,15 @@ final class Members {
         }
     }
 
+    /** Returns an address such as {@code 192.0.2.1:2377} or {@code [::1]:2377} without its port. */
+    public static String withoutPort(String address) {
+        return address.replaceFirst("^(?:\\[(.*)]|([^:]*)):\\d+$", "$1$2");
+    }
+
     /** Returns the candidates that are IP addresses, with any port removed. Omits loopback and wildcard addresses. */
     private static SortedSet<String> literals(List<String> candidates) {
         return candidates.stream()
-                .map(text -> text.replaceFirst("^(?:\\[(.*)]|([^:]*)):\\d+$", "$1$2"))
+                .map(Members::withoutPort)
                 .flatMap(text -> Cidr.parseAddress(text).stream())
                 .map(address -> address.address(BigInteger.ZERO))
                 .filter(address -> !address.matches("127\\..*|0\\.0\\.0\\.0|::1?"))

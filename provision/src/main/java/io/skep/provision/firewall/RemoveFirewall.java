@@ -27,7 +27,9 @@ public record RemoveFirewall(Address address) implements Step.Harmless {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         FirewallScripts.requireSuccess(
-                context.connect(target()).run(FirewallScripts.REMOVE), target(), "cannot remove the firewall");
+                context.connect(target()).run(RuleService.of(address).remove()),
+                target(),
+                "cannot remove the firewall");
         return FirewallType.outputs(false);
     }
 }

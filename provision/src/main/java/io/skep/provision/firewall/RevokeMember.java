@@ -24,8 +24,7 @@ public record RevokeMember(Address address) implements Step.Harmless {
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Members.publish(
-                context, context.outputs(FirewallType.KIND).keySet(), Members.current(context, Set.of(address)));
+        Members.publish(context, Members.current(context, Set.of(address)));
         return Entries.NONE.with(Members.ADDRESSES, Values.texts(List.of()));
     }
 }

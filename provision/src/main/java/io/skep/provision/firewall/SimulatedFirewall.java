@@ -38,24 +38,25 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
             return success(status());
         } else if (line.equals(PortListener.COMMAND.line())) {
             return success(files.getOrDefault(LISTENERS, ""));
-        } else if (line.equals(FirewallScripts.TRY.line())) {
+        } else if (line.equals(
+                RuleService.FIREWALL.startTrial(FirewallScripts.trialSeconds()).line())) {
             files.put(TRIAL, input);
             return success(TRIAL_ID);
-        } else if (line.equals(FirewallScripts.INSTALL.line())) {
+        } else if (line.equals(RuleService.FIREWALL.install().line())) {
             files.put(CONTROL, "");
-        } else if (line.equals(FirewallScripts.SET_MEMBERS.line())) {
+        } else if (line.equals(RuleService.FIREWALL.setMembers().line())) {
             if (files.containsKey(CONTROL)) {
                 files.put(MEMBERS, input);
             }
-        } else if (line.equals(FirewallScripts.confirm(TRIAL_ID).line())) {
+        } else if (line.equals(RuleService.FIREWALL.confirm(TRIAL_ID).line())) {
             String trial = files.remove(TRIAL);
             if (trial == null) {
                 return Optional.of(new CommandResult(1, "", "the time to confirm them had passed"));
             }
             files.put(RULES, trial);
-        } else if (line.equals(FirewallScripts.undo(TRIAL_ID).line())) {
+        } else if (line.equals(RuleService.FIREWALL.undo(TRIAL_ID).line())) {
             undoTrial();
-        } else if (line.equals(FirewallScripts.REMOVE.line())) {
+        } else if (line.equals(RuleService.FIREWALL.remove().line())) {
             files.keySet().removeAll(Set.of(CONTROL, RULES, MEMBERS, TRIAL));
         } else {
             return Optional.empty();

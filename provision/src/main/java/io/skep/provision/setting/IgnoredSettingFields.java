@@ -3,15 +3,19 @@ package io.skep.provision.setting;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.PrivateMode;
 import io.skep.provision.setting.core.SettingIntent.Phase;
 import io.skep.provision.setting.core.SettingKind;
-import io.skep.provision.warning.SettingWarnings;
+import io.skep.provision.setting.core.SettingObservation;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -23,13 +27,7 @@ import java.util.stream.Stream;
  */
 record IgnoredSettingFields(List<String> names, boolean declared, boolean removed) {
 
-    static final String OUTPUT = "ignored";
-
-    static final Diagnostic UNRECORDED = SettingWarnings.IGNORED_CONTENT_UNRECORDED
-            .of(
-                    "the state does not say that its content is ignored, so removing the block now would discard that content.")
-            .withHint(
-                    "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it too.");
+    static final String OUTPUT = IgnoredParts.OUTPUT;
 
     static IgnoredSettingFields of(ReadContext context, RefreshTarget target) {
         IgnoredParts ignored = context.cache().get(IgnoredParts.class).orElse(IgnoredParts.UNKNOWN);
@@ -70,6 +68,21 @@ record IgnoredSettingFields(List<String> names, boolean declared, boolean remove
                                 kind.blockSchema().attributes().stream().map(Attribute::name))
                         .toList()
                 : names;
+    }
+
+    /**
+     * Returns what a setting leaves alone because another block decides it. A sensitive line makes its file private, unless a
+     * {@code file} block sets the mode.
+     *
+     * @param files the specs of the {@code file} blocks on the same host
+     */
+    static List<String> leftToOthers(Address address, Entries spec, Supplier<Stream<Entries>> files) {
+        boolean hasChosenMode = !address.is(Kinds.FILE)
+                && SettingObservation.isSensitive(spec)
+                && files.get()
+                        .anyMatch(file -> file.get("path").equals(spec.get("path"))
+                                && !(file.get(PrivateMode.MODE) instanceof Value.Nothing));
+        return hasChosenMode ? List.of(PrivateMode.MODE) : List.of();
     }
 
     static boolean hasContent(List<String> names) {

@@ -2,9 +2,9 @@ package io.skep.provision.setting;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,8 +19,6 @@ import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.SettingScript.Query;
-import io.skep.provision.setting.kind.SettingKinds;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -108,26 +106,16 @@ final class ObservedSetting {
                 target,
                 question.specs(),
                 facts,
-                question.intent().withClaims(List.of(), arriving).withSensitive(followsSecret()));
+                question.intent().withClaims(List.of(), arriving).alsoIgnoring(leftToOthers()));
     }
 
-    /**
-     * Returns whether the setting takes over a path at which, according to the state, another
-     * setting has put sensitive content. The plan must then hide the content that it finds there.
-     */
-    private boolean followsSecret() {
-        Optional<String> path = target.desired()
-                .flatMap(spec -> kind.read(target.address(), spec).path());
-        return path.isPresent()
-                && !path.equals(target.stored()
-                        .flatMap(spec -> kind.read(target.address(), spec).path()))
-                && SettingReadings.onHost(context, host)
-                        .anyMatch(other -> other.stored()
-                                .filter(spec -> SettingObservation.isSensitive(spec)
-                                        && SettingKinds.read(other.address(), spec)
-                                                .path()
-                                                .equals(path))
-                                .isPresent());
+    private List<String> leftToOthers() {
+        return IgnoredSettingFields.leftToOthers(
+                target.address(),
+                target.desired().orElseGet(target::spec),
+                () -> SettingReadings.onHost(context, host)
+                        .filter(other -> other.address().is(Kinds.FILE))
+                        .flatMap(other -> (target.desired().isPresent() ? other.desired() : other.stored()).stream()));
     }
 
     private Observed observe(SettingFacts facts, List<String> dropped) {
@@ -181,15 +169,8 @@ final class ObservedSetting {
 
     /** Stores what was read in {@link SettingReadings}, for the plan's checks and steps. */
     private void publish(SettingFacts facts, SettingObservation seen, boolean loses) {
-        List<Diagnostic> warnings = new ArrayList<>(seen.warnings());
-        if (seen.hasUnrecordedSharing()
-                && target.stored().isPresent()
-                && !IgnoredSettingFields.hasContent(IgnoredSettingFields.in(target.outputs()))) {
-            warnings.add(IgnoredSettingFields.UNRECORDED);
-        }
-
         SettingReadings readings = SettingReadings.of(context);
-        readings.all().put(target.address(), new Reading(facts, seen.intent(), loses, warnings));
+        readings.all().put(target.address(), new Reading(facts, seen.intent(), loses, seen.warnings()));
         target.desired()
                 .filter(question.specs()::contains)
                 .ifPresent(_ -> readings.desired().put(target.address(), facts));

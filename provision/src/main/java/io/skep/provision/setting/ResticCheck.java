@@ -14,9 +14,11 @@ import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.ResticSurvey.Format;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.kind.CommandSetting;
 import io.skep.provision.setting.kind.PackageSetting;
 import io.skep.provision.setting.kind.ResticSetting;
 import io.skep.provision.setting.kind.SettingKinds;
+import io.skep.provision.timer.BackupType;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 import java.util.Map;
@@ -73,9 +75,8 @@ public final class ResticCheck implements PlanCheck {
             HostRestic restic = HostRestic.of(setting, spec(host), facts);
             boolean isMissing = restic.version().equals(HostRestic.NONE);
             List<Setting> others = isMissing || restic.isOld() ? otherChanges(host) : List.of();
-            boolean certain = restic.reported()
-                    && others.isEmpty()
-                    && context.desiredAddresses(HookType.KIND).stream().noneMatch(this::changes);
+            boolean runsHook = context.desiredAddresses(HookType.KIND).stream().anyMatch(this::changes);
+            boolean certain = restic.reported() && others.isEmpty() && !runsHook;
             Expected expected = new Expected(restic, certain, changes(address));
             hosts.put(host, expected);
             if (!expected.changes()) {
@@ -84,7 +85,7 @@ public final class ResticCheck implements PlanCheck {
             if (setting instanceof ResticSetting archive) {
                 checkArchive(address, archive, facts);
             } else if (isMissing && others.stream().noneMatch(Check::mayBringRestic)) {
-                reportMissing(host, expected);
+                reportMissing(host, expected, runsHook || others.stream().anyMatch(CommandSetting.class::isInstance));
             }
         }
 
@@ -97,7 +98,8 @@ public final class ResticCheck implements PlanCheck {
                     && packages.names().stream().anyMatch(name -> name.matches(".*(epel|spal|restic).*"));
         }
 
-        private void reportMissing(Address host, Expected expected) {
+        /** @param runsScript whether the plan runs code of the user's, which may install restic */
+        private void reportMissing(Address host, Expected expected, boolean runsScript) {
             Diagnostic missing = SettingWarnings.RESTIC_NOT_AVAILABLE
                     .of(
                             expected.restic().reported()
@@ -106,7 +108,10 @@ public final class ResticCheck implements PlanCheck {
                     .withHint(ResticSettings.ADVICE
                             + " Or add a repository that has it, such as EPEL, or install it by hand.");
             diagnostics.add(
-                    host, List.of(host), "Backups need restic on ", expected.certain() ? missing.asError() : missing);
+                    host,
+                    List.of(host),
+                    "Backups need restic on ",
+                    expected.certain() ? missing.asError() : runsScript ? missing.withoutRefusal() : missing);
         }
 
         private void checkArchive(Address address, ResticSetting archive, Optional<SettingFacts> facts) {
@@ -192,13 +197,15 @@ public final class ResticCheck implements PlanCheck {
                             + hostOf(backup).label() + " is lost.";
             Diagnostic tooOld =
                     SettingWarnings.RESTIC_TOO_OLD.of(reason + consequence).withHint(ResticSettings.ADVICE);
-            boolean planWouldFail =
-                    hasVolume && format == Format.TWO && expected.certain() && (changes(backup) || expected.changes());
+            boolean isNew = changes(backup) || expected.changes();
+            boolean planWouldFail = hasVolume && format == Format.TWO && expected.certain() && isNew;
+            // Hosts that all have an old restic create a repository that they can read.
+            boolean isLikely = format == Format.TWO || mayGetFormatTwo(backup, Format.ABSENT);
             diagnostics.add(
                     host,
                     List.of(host, backup, backup.as(Kinds.VOLUME)),
                     "restic " + expected.restic().version() + " on ",
-                    planWouldFail ? tooOld.asError() : tooOld);
+                    planWouldFail ? tooOld.asError() : isNew && isLikely ? tooOld : tooOld.withoutRefusal());
         }
 
         private Address hostOf(Address resource) {
@@ -225,7 +232,9 @@ public final class ResticCheck implements PlanCheck {
             Change change = context.change(address);
             return SettingKinds.of(address).isPresent()
                     ? SettingKinds.changesHost(change)
-                    : !(change instanceof Change.NoOp || change instanceof Change.Forget);
+                    : !(change instanceof Change.NoOp
+                            || change instanceof Change.Forget
+                            || BackupType.onlyUpdatesScripts(change));
         }
 
         private Entries spec(Address address) {

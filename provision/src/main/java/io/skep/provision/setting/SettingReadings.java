@@ -16,11 +16,13 @@ import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingScript;
 import io.skep.provision.setting.core.SettingScript.Query;
 import io.skep.provision.setting.kind.SettingKinds;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -123,6 +125,17 @@ public record SettingReadings(
                             SettingControls.of(specs.getLast()),
                             intent));
         }
+    }
+
+    /** Returns the warnings about the settings as the hosts have them now, each about its setting. */
+    public List<Diagnostic> warnings() {
+        List<Diagnostic> warnings = new ArrayList<>();
+        new TreeMap<>(all)
+                .forEach((setting, reading) -> reading.warnings()
+                        .forEach(warning -> warning.tag()
+                                .ifPresent(tag ->
+                                        warnings.add(warning.asWarning(tag.about(List.of(setting.toString())))))));
+        return warnings;
     }
 
     static SettingReadings of(ReadContext context) {

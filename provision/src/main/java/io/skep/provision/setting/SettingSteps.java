@@ -39,7 +39,16 @@ record SettingSteps(SettingKind kind, PlanContext context) {
         List<String> kept = IgnoredSettingFields.expand(kind, ignored).stream()
                 .filter(field -> field.equals(SettingKind.CONTENT) || context.change(address) instanceof Change.Update)
                 .toList();
-        Entries values = with(IgnoredSettingFields.record(spec, ignored, Entries.NONE), ChangeSetting.KEPT, kept);
+        List<String> left = IgnoredSettingFields.leftToOthers(
+                address,
+                spec,
+                () -> context.desiredAddresses(Kinds.FILE).stream()
+                        .flatMap(file -> context.spec(file).stream())
+                        .filter(file -> file.get(Kinds.HOST).equals(spec.get(Kinds.HOST))));
+        Entries values = with(
+                IgnoredSettingFields.record(spec, ignored, Entries.NONE),
+                ChangeSetting.KEPT,
+                Stream.concat(kept.stream(), left.stream()).toList());
         values = with(
                 values,
                 ChangeSetting.ARRIVING,

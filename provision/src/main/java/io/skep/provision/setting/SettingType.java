@@ -241,7 +241,9 @@ public final class SettingType extends OnHostType implements Diffing {
 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
-        // All kinds share the step, and a name is registered once.
-        return kind().equals(Kinds.FILE) ? Map.of("ChangeSetting", ChangeSetting.class) : Map.of();
+        // All kinds share the steps, and a name is registered once.
+        return kind().equals(Kinds.FILE)
+                ? Map.of("ChangeSetting", ChangeSetting.class, "InstallRsync", InstallRsync.class)
+                : Map.of();
     }
 }

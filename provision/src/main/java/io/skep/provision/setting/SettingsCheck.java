@@ -13,13 +13,12 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.setting.SettingReadings.Reading;
+import io.skep.provision.setting.core.CausingFiles;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingControls;
 import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingKind.Trait;
-import io.skep.provision.setting.core.SettingObservation;
-import io.skep.provision.setting.kind.FileSetting;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.ArrayList;
@@ -146,9 +145,7 @@ public final class SettingsCheck implements PlanCheck {
 
         private void warnOfHost(Planned planned, Reading reading) {
             reading.warnings().stream()
-                    .filter(warning ->
-                            !(planned.changes() && SettingWarnings.IGNORED_CONTENT_UNRECORDED.matches(warning)))
-                    .forEach(warning -> add(planned, warning));
+                    .forEach(warning -> add(planned, planned.changes() ? warning : warning.withoutRefusal()));
             reading.facts()
                     .all("undo_failed")
                     .forEach(directory -> diagnostics.add(
@@ -241,7 +238,6 @@ public final class SettingsCheck implements PlanCheck {
                                 .withHint(
                                         "To see what the settings would overwrite, plan again when the host responds."));
             }
-            warnIfInNewPublicFile(planned);
             Entries after = context.change(planned.address()) instanceof Change.Update update
                     ? update.after()
                     : planned.values();
@@ -255,32 +251,6 @@ public final class SettingsCheck implements PlanCheck {
                             new SettingSteps(planned.kind(), context).configuration(planned.address(), after)));
             decision.ifPresentOrElse(change -> report(planned, change), () -> guessAccounts(planned));
             warnOfNameServers(planned, decision);
-        }
-
-        /**
-         * Warns if a sensitive line goes into a world-readable file that this plan creates. The
-         * file does not exist yet, so its mode comes from its block and not from the host.
-         */
-        private void warnIfInNewPublicFile(Planned line) {
-            if (!line.address().is("line") || !SettingObservation.isSensitive(line.values())) {
-                return;
-            }
-            for (Planned other : settings) {
-                if (other.setting() instanceof FileSetting file
-                        && file.path().isPresent()
-                        && file.path().equals(line.setting().path())
-                        && context.change(other.address()) instanceof Change.Create
-                        && file.mode()
-                                .orElse(SettingObservation.isSensitive(other.values()) ? "0600" : "0644")
-                                .matches(".*[4-7]")) {
-                    warn(
-                            SettingWarnings.SECRET_FILE_READABLE,
-                            line,
-                            describe(other) + " creates " + file.path().get()
-                                    + " with a mode that lets everyone read it.",
-                            "Set mode = \"0600\" there, or the mode that its readers need.");
-                }
-            }
         }
 
         /**
@@ -395,7 +365,23 @@ public final class SettingsCheck implements PlanCheck {
             add(planned, Diagnostic.error(summary, detail).withHint(hint));
         }
 
-        private void add(Planned planned, Diagnostic diagnostic) {
+        /** Returns whether the plan changes another setting in a way that may take the cause of a hazard away. */
+        private boolean mayBeCured(Planned planned, Diagnostic hazard) {
+            List<Planned> others = Stream.concat(settings.stream(), removed.stream())
+                    .filter(other -> other.changes() && !other.address().equals(planned.address()))
+                    .toList();
+            if (SettingWarnings.ABSENT_PACKAGE_NEEDED.matches(hazard)) {
+                return others.stream().anyMatch(other -> other.address().is(Kinds.PACKAGE));
+            }
+            List<String> paths = others.stream()
+                    .flatMap(other -> other.setting().path().stream())
+                    .toList();
+            return hazard.extras().stream()
+                    .anyMatch(extra -> extra instanceof CausingFiles files && paths.containsAll(files.paths()));
+        }
+
+        private void add(Planned planned, Diagnostic found) {
+            Diagnostic diagnostic = found.refuses() && mayBeCured(planned, found) ? found.withoutRefusal() : found;
             diagnostics.add(
                     host,
                     List.of(planned.address()),

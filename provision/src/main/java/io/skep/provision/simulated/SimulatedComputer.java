@@ -8,6 +8,7 @@ import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.firewall.SimulatedFirewall;
+import io.skep.provision.firewall.owner.OwnersFirewall;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.wireguard.SimulatedTunnels;
 import java.io.IOException;
@@ -106,6 +107,9 @@ public final class SimulatedComputer {
 
     /** Executes a command for the host itself or its engine, or returns empty for any other command. */
     public synchronized Optional<CommandResult> respond(Command command) {
+        if (command.line().equals(OwnersFirewall.COMMAND.line())) {
+            return Optional.of(new CommandResult(0, files.getOrDefault(OwnersFirewall.SIMULATED, ""), ""));
+        }
         return command.line().equals(HostFacts.COMMAND.line())
                 ? Optional.of(new CommandResult(0, facts, ""))
                 : SimulatedInspection.respond(command, diskFull, engine.version(), engine::swarmState)

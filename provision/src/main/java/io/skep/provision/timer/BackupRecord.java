@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param runningSince when the run in progress began, if there is one
  * @param failure why the last run failed, if it did
  * @param trouble what keeps the run in progress from working, if anything
- * @param outdated whether the script is that of skep 0.3.0, which counts every snapshot as good
+ * @param outdated whether an earlier release wrote the script
  */
 public record BackupRecord(
         Optional<Instant> installed,
@@ -44,14 +44,12 @@ public record BackupRecord(
 
     private static final Duration TOLERANCE = Duration.ofHours(1);
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
-    /** A line that only the backup script of skep 0.3.0 has. */
-    static final String OUTDATED_LINE = "try backup --host \"$topology\" --tag \"$name\" _data";
 
     private static final String READ = """
             run=/run/skep-timers/$1 state=/var/lib/skep/timers/$1
             value() { readlink "$run/$1" || readlink "$state/$1"; }
             date -r "/etc/skep/timers/$1" '+installed %s' 2> /dev/null
-            if grep -qsxF "$2" "/etc/skep/timers/$1"; then echo 'outdated script'; fi
+            if [ -s "/etc/skep/timers/$1" ] && ! grep -qxF "$2" "/etc/skep/timers/$1"; then echo 'outdated script'; fi
             if started=$(readlink "$run/started") && [ -d "/proc/${started% *}" ]; then echo "running ${started#* }"
               if text=$(readlink "$run/trouble"); then printf 'trouble %s\\n' "$text"; fi
             elif value started > /dev/null; then echo 'failure it was interrupted'
@@ -95,7 +93,7 @@ public record BackupRecord(
     }
 
     static Command readCommand(String timer) {
-        return Command.readOnly("sh", "-c", READ, "sh", timer, OUTDATED_LINE);
+        return Command.readOnly("sh", "-c", READ, "sh", timer, BackupScript.REVISION);
     }
 
     /**
@@ -166,7 +164,7 @@ public record BackupRecord(
             String state = TimerCommands.stateOf(timer) + "/";
             if (command.line().equals(readCommand(timer).line())) {
                 boolean outdated =
-                        files.getOrDefault(TimerCommands.DIRECTORY + timer, "").contains(OUTDATED_LINE);
+                        BackupScript.isFromEarlierRelease(files.getOrDefault(TimerCommands.DIRECTORY + timer, ""));
                 return Optional.of(new CommandResult(
                         0,
                         records.stream()

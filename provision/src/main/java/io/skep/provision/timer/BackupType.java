@@ -25,6 +25,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class BackupType extends TimerType implements Diffing {
     public static final String SIMULATED_SNAPSHOTS = "/var/lib/skep/snapshots.json";
 
     private static final Value.Source OBSERVED = new Value.Source("", Entries.NONE);
+    private static final Value BAD_CREDENTIALS = Values.text("credentials differ");
     private static final Pattern TIMER =
             Pattern.compile("[ /]" + BackupScript.timerOf("([\\w.-]+)") + "(?:-drill)?(?: |$)");
 
@@ -76,11 +78,11 @@ public final class BackupType extends TimerType implements Diffing {
 
     @Override
     boolean isFromEarlierRelease(String file, TimerScript script) {
-        return BackupScript.isFromEarlierRelease(file, script);
+        return BackupScript.isFromEarlierRelease(file);
     }
 
     @Override
-    boolean isEquivalent(String file) {
+    boolean hasCurrentOutputs(String file) {
         return BackupScript.stopsAtSeriesEnd(file);
     }
 
@@ -89,17 +91,10 @@ public final class BackupType extends TimerType implements Diffing {
         return Entries.NONE.with(SeriesEnd.TIMER_STOPS, Values.bool(true));
     }
 
-    /**
-     * Returns whether this plan must replace a backup script of an earlier release. The script that skep 0.3.0 wrote
-     * would stop the volume's keeper container, so the plan that starts the keeper also replaces the script. The script
-     * is replaced as well if the state does not have this resource. In any other plan, {@link OutdatedBackupScripts}
-     * only warns about the script.
-     */
+    /** An earlier release's script counts snapshots as good that may be torn. */
     @Override
-    boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
-        boolean keeperIsMissing = context.observed(target.address().as(Kinds.VOLUME)) instanceof Observed.Present volume
-                && volume.values().get(BackupSpec.KEEPER) instanceof Value.Text;
-        return keeperIsMissing || target.stored().isEmpty();
+    boolean replacesEarlierRelease() {
+        return true;
     }
 
     /**
@@ -161,8 +156,7 @@ public final class BackupType extends TimerType implements Diffing {
                                 .get(Kinds.HOST));
         boolean intact =
                 BackupSpec.of(observed).exports(context.ownership().topology()).equals(file);
-        return new Observed.Present(
-                intact ? observed : observed.with(STATUS, Values.text("credentials differ")), outputs);
+        return new Observed.Present(intact ? observed : observed.with(STATUS, BAD_CREDENTIALS), outputs);
     }
 
     /** Marks every string as sensitive, unless a spec has it in clear. */
@@ -180,14 +174,40 @@ public final class BackupType extends TimerType implements Diffing {
         Address address = create.address();
         boolean isNew = context.change(address) instanceof Change.Create
                 && (!context.isStored(address) || context.isPending(address));
-        return List.of(new OpenRepository(address, create.after(), isNew), configure(address, create.after()));
+        return setUp(address, create.after(), isNew, context.change(address), context);
     }
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return List.of(
-                new OpenRepository(update.address(), update.after(), /* isNew= */ false),
-                configure(update.address(), update.after()));
+        // A repository that is down must not fail the first apply after an upgrade of skep.
+        return onlyUpdatesScripts(update)
+                ? List.of(configure(update.address(), update.after()))
+                : setUp(update.address(), update.after(), /* isNew= */ false, update, context);
+    }
+
+    /** Returns whether a change, or drift, consists only of an earlier release's scripts. */
+    public static boolean onlyUpdatesScripts(Change change) {
+        return change.address().is(Kinds.BACKUP)
+                && change instanceof Change.Update update
+                && update.differences().size() == 1
+                && List.of(update.before().get(STATUS), update.after().get(STATUS))
+                        .contains(OUTDATED);
+    }
+
+    /** A restore looks only in the present repository, so another one gets a snapshot at once. A directory on another host is another one. */
+    private List<Step> setUp(Address address, Entries spec, boolean isNew, Change change, PlanContext context) {
+        List<Step> steps = new ArrayList<>(List.of(new OpenRepository(address, spec, isNew), configure(address, spec)));
+        boolean isRepair = change.differences().stream().map(Difference::before).anyMatch(BAD_CREDENTIALS::equals);
+        boolean changesHost = change instanceof Change.Replace
+                && context.change(address.as(Kinds.VOLUME)) instanceof Change.Update
+                && BackupRepository.isOnHost(spec, context);
+        if (changesHost
+                || (!isRepair
+                        && change.differences().stream().map(Difference::path).anyMatch("repository"::equals))) {
+            steps.add(new RunBackup(
+                    address, hostOf(address, spec), BackupSpec.withoutCredentials(spec), RunBackup.WHEN_RUN));
+        }
+        return steps;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.skep.provision.timer;
 
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.trigger.FieldTrigger;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.schedule.Ping;
 import io.skep.plans.text.value.OpaqueValues;
@@ -42,7 +43,8 @@ public final class FailurePings {
                                 "The URL in " + field + " of " + resource.address() + " " + reason
                                         + ", so a failed run is reported as a success.")
                         .withHint("Cut the monitor's URL off at its \"?\". Then end it with ?status=down for Uptime"
-                                + " Kuma, or with /fail for Healthchecks.")));
+                                + " Kuma, or with /fail for Healthchecks.")
+                        .with(FieldTrigger.of(Ping.BLOCK, "drill"))));
     }
 
     private static Optional<String> urlOf(Entries ping, String outcome) {

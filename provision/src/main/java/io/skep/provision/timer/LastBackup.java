@@ -79,9 +79,8 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         // The services may have run again since an earlier attempt, so its snapshot does not count.
-        String stamp = Long.toString(context.now().toEpochMilli());
         try {
-            return new RunBackup(address, target, spec, stamp).backUp(context, "last");
+            return new RunBackup(address, target, spec, RunBackup.WHEN_RUN).backUp(context, "last");
         } catch (RemoteException failure) {
             if (required) {
                 throw failure.advising(NextStep.manual("The data is still on " + target.label()

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  */
 public record RunBackup(Address address, Address target, Entries spec, String stamp) implements Step.Interruptible {
 
+    /** The stamp of a backup in a plan, which cannot know the time. */
+    static final String WHEN_RUN = "";
+
     static Command command(String timer, String... arguments) {
         return Command.mutating(
                         Stream.concat(Stream.of("sh", TimerCommands.DIRECTORY + timer, "now"), Stream.of(arguments))
@@ -61,7 +64,8 @@ public record RunBackup(Address address, Address target, Entries spec, String st
         return runTimer(
                 context,
                 target,
-                context.stepId() + "-" + stamp,
+                context.stepId() + "-"
+                        + (stamp.equals(WHEN_RUN) ? Long.toString(context.now().toEpochMilli()) : stamp),
                 command(
                         BackupScript.timerOf(backup.volume()),
                         occasion,

@@ -44,11 +44,13 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     static final String STATUS = "status";
     static final Value ACTIVE = Values.text("active");
+    static final Value OUTDATED = Values.text("outdated");
 
     /** Which release's scripts for a spec a host has. */
     private enum Match {
-        /** This release's, or ones that {@link #isEquivalent} accepts. */
         CURRENT,
+        /** An earlier release's, for which {@link #hasCurrentOutputs} holds. */
+        SAME_OUTPUTS,
         EARLIER_RELEASE,
         NONE
     }
@@ -85,7 +87,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
 
     /**
      * Returns whether a file is what an earlier release wrote for this script. Such a file is not drift. It stays until the resource is
-     * updated or replaced.
+     * updated or replaced, unless {@link #replacesEarlierRelease} holds.
      */
     abstract boolean isFromEarlierRelease(String file, TimerScript script);
 
@@ -93,7 +95,7 @@ public abstract class TimerType extends OnHostType implements Pinning {
      * Returns whether a script that an earlier release of skep wrote must be rewritten even though the spec is
      * unchanged.
      */
-    boolean replacesEarlierRelease(ReadContext context, RefreshTarget target) throws InterruptedException {
+    boolean replacesEarlierRelease() {
         return false;
     }
 
@@ -102,8 +104,8 @@ public abstract class TimerType extends OnHostType implements Pinning {
         return Entries.NONE;
     }
 
-    /** Returns whether a file of an earlier release has the outputs of the current one, and no plan needs to replace it. */
-    boolean isEquivalent(String file) {
+    /** Returns whether a file of an earlier release has the outputs of the current one. */
+    boolean hasCurrentOutputs(String file) {
         return false;
     }
 
@@ -141,14 +143,14 @@ public abstract class TimerType extends OnHostType implements Pinning {
             } else if (!installed.active() || installed.obstacle().isPresent()) {
                 return present(spec, Values.text("inactive"));
             }
-            boolean outdated = match == Match.EARLIER_RELEASE && replacesEarlierRelease(context, target);
+            boolean outdated = match != Match.CURRENT && replacesEarlierRelease();
             Entries values = spec;
             for (TimerPing ping : pings(spec)) {
                 values = ping.read(connection, values);
             }
             return new Observed.Present(
-                    values.with(STATUS, outdated ? Values.text("outdated") : ACTIVE),
-                    match == Match.CURRENT ? outputsOfCurrentScripts() : Entries.NONE);
+                    values.with(STATUS, outdated ? OUTDATED : ACTIVE),
+                    match == Match.EARLIER_RELEASE ? Entries.NONE : outputsOfCurrentScripts());
         }
         return present(target.spec(), Values.text("scripts differ"));
     }
@@ -168,8 +170,10 @@ public abstract class TimerType extends OnHostType implements Pinning {
                 String file = EngineFiles.readText(host, TimerCommands.DIRECTORY + script.name());
                 if (!isFromEarlierRelease(file, script)) {
                     return Match.NONE;
-                } else if (!isEquivalent(file)) {
+                } else if (!hasCurrentOutputs(file)) {
                     match = Match.EARLIER_RELEASE;
+                } else if (match == Match.CURRENT) {
+                    match = Match.SAME_OUTPUTS;
                 }
             }
         }

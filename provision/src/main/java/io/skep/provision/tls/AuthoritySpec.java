@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param ca the CA that the user supplies; empty if skep generates the CA
  * @param rotation the value of {@code rotate.ca}. Changing it replaces the CA.
  * @param servers the value of {@code rotate.servers}. Changing it replaces every engine's key and certificate.
+ * @param revoked the key IDs of the CAs that are no longer trusted, whatever the overlap. See {@link Revocation}.
  */
 public record AuthoritySpec(
         @Default("ec") MaybeKnown<KeyType> keyType,
@@ -33,7 +35,8 @@ public record AuthoritySpec(
         MaybeKnown<Duration> overlap,
         Optional<CustomCa> ca,
         @Default("") MaybeKnown<String> rotation,
-        Value servers) {
+        Value servers,
+        @Named(REVOKED) List<String> revoked) {
 
     public static final String KEY_TYPE = "key_type";
     public static final String VALID = "valid";
@@ -62,6 +65,11 @@ public record AuthoritySpec(
     /** The attribute that holds the value of {@code rotate.servers}. Engines read it from the CA's spec. */
     public static final String SERVERS = "servers";
 
+    /** The attributes of the last {@link Revocation}: its signers, and the names of its clients. No block sets them. */
+    public static final String REVOKED = "revoked_keys";
+
+    public static final String REVOKED_FOR = "revoked_clients";
+
     /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
     static final String CAN_SIGN = "signs";
 
@@ -70,6 +78,11 @@ public record AuthoritySpec(
                     optional(VALID, new Type.Duration(), "The validity of a new CA."),
                     optional(OVERLAP, new Type.Duration(), "How long the previous CA stays trusted."),
                     optional(SERVERS, new Type.Text(), "The value of rotate.servers at the last rotation."),
+                    optional(
+                            REVOKED,
+                            new Type.ListOf(new Type.Text(), false),
+                            "The CAs that the last revocation ended."),
+                    optional(REVOKED_FOR, new Type.Text(), "The clients of the last revocation."),
                     optional(ROTATION, new Type.Text(), "The value of rotate.ca at the last rotation."),
                     Attribute.defaulted(
                             CERTIFICATE,
@@ -99,6 +112,10 @@ public record AuthoritySpec(
             MaybeKnown<String> certificate,
             MaybeKnown<String> key,
             @Named(KEY) Value rawKey) {}
+
+    boolean revokes(CaCertificate authority) {
+        return revoked.contains(Revocation.keyId(authority.certificate()));
+    }
 
     public static AuthoritySpec of(Entries spec) {
         return READER.read(spec);

@@ -37,6 +37,7 @@ public final class AuthorityType implements ResourceType, Rehearsable {
             AuthoritySpec.VALID,
             AuthoritySpec.OVERLAP,
             AuthoritySpec.SERVERS,
+            AuthoritySpec.REVOKED_FOR,
             AuthoritySpec.CA + "." + AuthoritySpec.KEY);
 
     @Override
@@ -149,6 +150,14 @@ public final class AuthorityType implements ResourceType, Rehearsable {
             // configuration.
             for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.OVERLAP, AuthoritySpec.SERVERS)) {
                 if (!(configured.get(name) instanceof Nothing)) {
+                    values.put(name, configured.get(name));
+                }
+            }
+            // A revocation is in effect once none of its signers is trusted.
+            boolean isRevoking =
+                    authority.trusted().stream().map(Revocation::keyId).anyMatch(spec.revoked()::contains);
+            for (String name : List.of(AuthoritySpec.REVOKED, AuthoritySpec.REVOKED_FOR)) {
+                if (!isRevoking && !(configured.get(name) instanceof Nothing)) {
                     values.put(name, configured.get(name));
                 }
             }

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -171,9 +172,10 @@ public record CertificateAuthority(
         return !previous.isEmpty() && !now.isBefore(since.plus(overlap));
     }
 
-    /** Returns a copy that no longer trusts the previous CAs. */
-    CertificateAuthority withoutPrevious() {
-        return new CertificateAuthority(root, List.of(), since, rotation, predecessorSerial);
+    /** Returns a copy that no longer trusts the matching previous CAs. */
+    CertificateAuthority without(Predicate<CaCertificate> distrusted) {
+        return new CertificateAuthority(
+                root, previous.stream().filter(distrusted.negate()).toList(), since, rotation, predecessorSerial);
     }
 
     /**

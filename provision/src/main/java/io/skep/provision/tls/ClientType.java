@@ -131,7 +131,7 @@ public final class ClientType implements ResourceType, Diffing, Naming, Rehearsa
         return List.of(new RemoveClient(delete.address()));
     }
 
-    private static boolean isRotation(List<Difference> differences) {
+    static boolean isRotation(List<Difference> differences) {
         return differences.stream().anyMatch(difference -> difference.path().equals(AuthoritySpec.ROTATION));
     }
 

@@ -33,8 +33,13 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
         AuthoritySpec desired = AuthoritySpec.of(context.resolve(spec));
         AuthorityFile file = new AuthorityFile(context.dataDirectory());
         Optional<CertificateAuthority> existing = CertificateAuthority.load(context, context.outputs(address));
-        CertificateAuthority authority =
-                existing.isPresent() ? update(context, existing.get(), desired) : createFirst(context, desired);
+        CertificateAuthority authority = existing.isPresent()
+                ? update(context, existing.get(), desired).without(desired::revokes)
+                : createFirst(context, desired);
+        if (desired.revokes(authority.root())) {
+            throw new UserError(
+                    "tls: the CA in the ca block has signed certificates that were revoked. Supply a CA with a new key");
+        }
         // Without a private key, the file would hold nothing that is not in the state.
         if (authority.root().canSign() || authority.previous().stream().anyMatch(CaCertificate::canSign)) {
             file.write(authority);
@@ -56,7 +61,9 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
         Duration overlap = desired.overlap().require().orElse(Duration.ZERO);
         if (isRotationDue(context, existing, desired)) {
             context.progress("rotating the certificate authority"
-                    + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
+                    + (overlap.isZero() || desired.revokes(existing.root())
+                            ? ""
+                            : "; the previous CA stays trusted during the overlap period"));
             return existing.rotateTo(
                     createRoot(context, desired),
                     /* keepTrusting= */ !overlap.isZero(),
@@ -73,7 +80,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                                 existing.rotation(),
                                 existing.predecessorSerial())
                         : existing;
-        return current.hasOverlapEnded(overlap, context.now()) ? current.withoutPrevious() : current;
+        return current.hasOverlapEnded(overlap, context.now()) ? current.without(_ -> true) : current;
     }
 
     private static boolean isRotationDue(ApplyContext context, CertificateAuthority existing, AuthoritySpec desired) {
@@ -83,7 +90,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step.Har
                     .matchesPem(desired.ca().get().certificate().known().orElse(""));
         }
         String type = KeyType.configNameOf(existing.root().certificate().getPublicKey());
-        return !desired.rotation().get().equals(existing.rotation())
+        return desired.revokes(existing.root())
+                || !desired.rotation().get().equals(existing.rotation())
                 || !desired.keyType().get().configName().equals(type)
                 || Validity.renewalReason(existing.root().certificate(), context.now())
                         .isPresent();

@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes a client's files from the machine that runs skep. Copies of its certificate remain valid. */
+/** Removes a client's files from the machine that runs skep. A {@link Revocation} deals with their copies. */
 record RemoveClient(Address address) implements Step.Harmless, Step.OnResource {
 
     @Override

@@ -22,13 +22,14 @@ public final class EngineWarnings {
             "Set `options = { live-restore = false }` in the engine block, or remove the key from the file.");
 
     public static final WarningType IPTABLES_OFF_ON_NODE = WarningType.hazard(
-            Risk.OUTAGE,
-            "iptables-off-on-node",
-            "New node has iptables off",
-            "The host's own `daemon.json` has `\"iptables\": false`, often to keep Docker from bypassing ufw. The"
-                    + " engine then writes no rules for `docker_gwbridge`, through which tasks reach other machines.",
-            "Set `options = { iptables = true }` in the engine block, and close ports with a `firewall` block. If your"
-                    + " own rules cover that bridge, set it to `false` there.");
+                    Risk.OUTAGE,
+                    "iptables-off-on-node",
+                    "New node has iptables off",
+                    "The host's own `daemon.json` has `\"iptables\": false`, often to keep Docker from bypassing ufw. The"
+                            + " engine then writes no rules for `docker_gwbridge`, through which tasks reach other machines.",
+                    "Set `options = { iptables = true }` in the engine block, and close ports with a `firewall` block. If your"
+                            + " own rules cover that bridge, set it to `false` there.")
+            .refusing();
 
     public static final WarningType ENGINE_VERSION_CAVEAT = WarningType.notice(
             "engine-version-caveat",
@@ -50,14 +51,14 @@ public final class EngineWarnings {
                     + " on the earlier version.");
 
     public static final WarningType ENCRYPTED_NETWORK_SPLIT = WarningType.hazard(
-            Risk.OUTAGE,
+            Risk.FAILURE,
             "encrypted-network-split",
             "Encrypted networks are partitioned",
             "Some versions of Docker Engine cannot exchange encrypted overlay traffic with the others."
                     + " While the swarm has nodes on both sides, as during a rolling upgrade, tasks on one side"
                     + " cannot reach those on the other.",
-            "Keep all nodes on one side. To cross, upgrade them at once in a maintenance window, with"
-                    + " `batch` in the `upgrade` block.");
+            "First set `encrypt_data_path = true` in the `swarm` block, and remove `encrypted` from the networks,"
+                    + " in an apply of its own. That encryption works between all versions.");
 
     public static final WarningType MANAGER_BEHIND_PROXY = WarningType.hazard(
             Risk.OUTAGE,
@@ -161,6 +162,15 @@ public final class EngineWarnings {
             "Run `skep bundle` on a machine with network access to recreate the bundle. Accept the"
                     + " warning if the nodes reach the image's registry.");
 
+    public static final WarningType CLIENT_NOT_REVOKED = WarningType.hazard(
+            Risk.EXPOSURE,
+            "client-not-revoked",
+            "Client would keep its access",
+            "The plan removes a TLS client or replaces its key, but an engine would go on trusting the CA that signed"
+                    + " the old certificate. That happens with a CA that you supply, and in a plan that leaves engines out.",
+            "Put a CA with a new key into the `ca` block in the same edit, and apply without `-target` or `-exclude`."
+                    + " Accept the warning only if no copy of the client's key exists.");
+
     public static final WarningType CLIENT_CERTIFICATE_OUTDATED = WarningType.notice(
                     "client-certificate-outdated",
                     "Certificates are out of date",
@@ -213,7 +223,8 @@ public final class EngineWarnings {
                     "The host's kernel has AppArmor, but the engine cannot load its profile, so containers are"
                             + " less confined than usual.",
                     "Install the package that has `apparmor_parser`, and restart the engine.")
-            .outsidePlans();
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType PREFLIGHT_INCONCLUSIVE = WarningType.notice(
                     "preflight-inconclusive",

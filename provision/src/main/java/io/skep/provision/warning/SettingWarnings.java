@@ -6,13 +6,14 @@ import io.skep.plans.warning.WarningType;
 /** The warnings about host settings, firewalls and timers. */
 public final class SettingWarnings {
     public static final WarningType USER_CANNOT_LOG_IN = WarningType.hazard(
-            Risk.LOCKOUT,
-            "user-cannot-log-in",
-            "User cannot log in",
-            "sshd ignores an account's keys if another user owns its home, its `.ssh` directory or its"
-                    + " `authorized_keys`, or if everyone may write to one of them. skep does not read sshd's own"
-                    + " rules, such as `AllowUsers`, or an account's expiry.",
-            "Give the path to the user with `chown`, and run `chmod o-w` on it.");
+                    Risk.LOCKOUT,
+                    "user-cannot-log-in",
+                    "User cannot log in",
+                    "sshd ignores an account's keys if another user owns its home, its `.ssh` directory or its"
+                            + " `authorized_keys`, or if everyone may write to one of them. skep does not read sshd's own"
+                            + " rules, such as `AllowUsers`, or an account's expiry.",
+                    "Give the path to the user with `chown`, and run `chmod o-w` on it.")
+            .withoutRefusal();
 
     public static final WarningType SSH_KEYS_NOT_REVOKED = WarningType.hazard(
             Risk.EXPOSURE,
@@ -38,12 +39,10 @@ public final class SettingWarnings {
             Risk.EXPOSURE,
             "removed-user-has-access",
             "Removed user can still log in",
-            "Removing a `user` block does not always end the user's access. An account that `absent ="
-                    + " true` deleted is restored with its password and groups. The account that skep logs in with"
-                    + " keeps the keys and the sudo rule that skep needs.",
-            "To keep a deleted account away, keep its block, or replace it with a `removed` block that"
-                    + " has `destroy = false`. To delete the account that skep logs in with, first give the host"
-                    + " another user, and then write `absent = true`.");
+            "The plan removes the `user` block of the account that skep logs in with. That account keeps the keys and"
+                    + " the sudo rule that skep needs, so its access does not end.",
+            "First give the host another user, apply that, and then remove the block. To keep the account as it is,"
+                    + " replace the block with a `removed` block that has `destroy = false`.");
 
     public static final WarningType USER_INHERITS_ACCESS = WarningType.hazard(
             Risk.EXPOSURE,
@@ -55,12 +54,13 @@ public final class SettingWarnings {
             "Choose another name or `uid`. If the account should be in that group, list the group in" + " `groups`.");
 
     public static final WarningType EXISTING_KEYS_REMOVED = WarningType.hazard(
-            Risk.LOCKOUT,
-            "existing-keys-removed",
-            "New account takes over a home",
-            "The home of a new account exists already, and has SSH keys that the block does not list. An"
-                    + " account that skep creates has only the listed keys, so the others stop working.",
-            "Add the keys that should stay to `keys`.");
+                    Risk.LOCKOUT,
+                    "existing-keys-removed",
+                    "New account takes over a home",
+                    "The home of a new account exists already, and has SSH keys that the block does not list. An"
+                            + " account that skep creates has only the listed keys, so the others stop working.",
+                    "Add the keys that should stay to `keys`.")
+            .withoutRefusal();
 
     public static final WarningType HOME_NOT_OWNED = WarningType.notice(
             "home-not-owned",
@@ -73,11 +73,10 @@ public final class SettingWarnings {
             Risk.DATA,
             "device-formatted",
             "Device will be formatted",
-            "A `mount` block names a device that has no signature and whose first MiB is zero, so skep"
-                    + " creates a file system on it. Whatever else the device holds is lost. skep does this only"
-                    + " once while the block exists.",
-            "Check that `device` names the new, empty disk. If the disk should hold data, find out why it"
-                    + " looks blank before you apply.");
+            "A `mount` block without `format` names a device of an existing host that has no signature and whose first"
+                    + " MiB is zero. skep would create a file system on it, and whatever else it holds would be lost.",
+            "Check that `device` names the new, empty disk, and set `format = true`. If the disk should hold data,"
+                    + " find out why it looks blank.");
 
     public static final WarningType MOUNT_CHANGES_DISK = WarningType.hazard(
                     Risk.DATA,
@@ -85,18 +84,19 @@ public final class SettingWarnings {
                     "Mount gets another disk",
                     "`device` names another disk than the one that skep mounted at this path. The new disk takes"
                             + " its place, so programs no longer find the files of the old one. Settings below the path need"
-                            + " a second apply.",
+                            + " a second apply. Only a change that comes without an edit of `device` needs consent.",
                     "To keep the disk, set `device` to the UUID that the warning shows. To move to the new one,"
                             + " copy the data first.")
             .leaving("The settings below the mount are not on the new disk yet. Run `skep apply` again.");
 
     public static final WarningType MOUNT_LOSES_FILES = WarningType.hazard(
-            Risk.DATA,
-            "mount-loses-files",
-            "Mount loses its files",
-            "A file system in memory, such as a tmpfs, has files and gets another type. skep unmounts it"
-                    + " for that, which discards them.",
-            "Copy the files that you need before you apply.");
+                    Risk.DATA,
+                    "mount-loses-files",
+                    "Mount loses its files",
+                    "A file system in memory, such as a tmpfs, has files and gets another type. skep unmounts it"
+                            + " for that, which discards them.",
+                    "Copy the files that you need before you apply.")
+            .withoutRefusal();
 
     public static final WarningType MOUNT_OPTIONS_DEFERRED = WarningType.notice(
                     "mount-options-deferred",
@@ -131,11 +131,10 @@ public final class SettingWarnings {
             Risk.EXPOSURE,
             "secret-file-readable",
             "Sensitive content is readable by all",
-            "Sensitive content goes into a file that every user of the host may read. An existing file"
-                    + " keeps its mode, and a file that a block creates without sensitive content has the mode"
-                    + " `0644`.",
-            "Set `mode = \"0600\"` in the `file` block, or the mode that its readers need. Accept the"
-                    + " warning if the file's directory is private.");
+            "A file has a block's sensitive content already, and every user of the host may read it. skep takes their"
+                    + " access away only when it next writes that content, because a program may rely on it.",
+            "Set `mode = \"0600\"` in the `file` block, or the mode that its readers need. For a `line` or a `unit`,"
+                    + " run `chmod o=` on the file.");
 
     public static final WarningType SSHD_LINE_OVERRIDDEN = WarningType.hazard(
             Risk.EXPOSURE,
@@ -170,15 +169,16 @@ public final class SettingWarnings {
                     + " this one, set `enabled = false`.");
 
     public static final WarningType UNTESTED_UNTIL_BOOT = WarningType.hazard(
-            Risk.LOCKOUT,
-            "untested-until-boot",
-            "Change is untested until a boot",
-            "If a change could lock skep out, the host undoes the change unless skep can"
-                    + " log in again. This change to the network, the firewall or the login takes effect only at the"
-                    + " next boot, when nothing undoes it.",
-            "Make it take effect in the apply: name the unit that reads the file in `restart`, or give"
-                    + " `running` the value of `enabled`. Otherwise add `reboot = true`, and try one host first with"
-                    + " `-target`.");
+                    Risk.LOCKOUT,
+                    "untested-until-boot",
+                    "Change is untested until a boot",
+                    "If a change could lock skep out, the host undoes the change unless skep can"
+                            + " log in again. This change to the network, the firewall or the login takes effect only at the"
+                            + " next boot, when nothing undoes it.",
+                    "Make it take effect in the apply: name the unit that reads the file in `restart`, or give"
+                            + " `running` the value of `enabled`. Otherwise add `reboot = true`, and try one host first with"
+                            + " `-target`.")
+            .withoutRefusal();
 
     public static final WarningType ABSENT_PACKAGE_NEEDED = WarningType.hazard(
             Risk.FAILURE,
@@ -220,14 +220,6 @@ public final class SettingWarnings {
                     + " stops or restarts them too.",
             "Apply the change when those units may be interrupted. If a unit can reload its"
                     + " configuration, name it in `reload` instead of `restart`.");
-
-    public static final WarningType IGNORED_CONTENT_UNRECORDED = WarningType.hazard(
-            Risk.DATA,
-            "ignored-content-unrecorded",
-            "Ignored content is not recorded",
-            "`ignore_changes` was added to a block that is applied already, and the state does not say so"
-                    + " yet. Removing the block now would discard the content that others have written.",
-            "Run `skep apply -refresh-only`, which changes no host. Any apply that has changes records it" + " too.");
 
     public static final WarningType SETTING_OUT_OF_ORDER = WarningType.notice(
             "setting-out-of-order",
@@ -319,15 +311,6 @@ public final class SettingWarnings {
                     + " cannot list its snapshots once the volume's host is lost.",
             "Install a later restic on those hosts with a `restic` block.");
 
-    public static final WarningType BACKUP_SCRIPT_OUTDATED = WarningType.hazard(
-            Risk.DATA,
-            "backup-script-outdated",
-            "Backup script is outdated",
-            "A backup still runs the script that skep 0.3.0 installed. It counts incomplete and empty"
-                    + " snapshots as good, and can remove good ones for them.",
-            "Run `skep apply -replace=ADDRESS` with the backup's address. That replaces only the timer,"
-                    + " and restarts nothing.");
-
     public static final WarningType CONTAINERS_KEEP_NAME_SERVERS = WarningType.hazard(
             Risk.OUTAGE,
             "containers-keep-name-servers",
@@ -338,24 +321,35 @@ public final class SettingWarnings {
             "Add `restart = [\"docker.service\"]` to the block. Or restart the containers before the old name servers"
                     + " stop: `skep doctor` lists them.");
 
-    public static final WarningType FIREWALL_AFTER_JOIN = WarningType.notice(
+    public static final WarningType PORT_BYPASSES_FIREWALL = WarningType.hazard(
+            Risk.EXPOSURE,
+            "port-bypasses-firewall",
+            "Published port bypasses the host's firewall",
+            "A service publishes a port that ufw, firewalld or another packet filter of a node denies, or allows only"
+                    + " from some addresses. Docker forwards a published port past those rules, so everyone reaches it.",
+            "Remove the port, or give the host a `firewall` block, which also covers published ports. If the port is"
+                    + " meant to be public, allow it in the host's own firewall.");
+
+    public static final WarningType SWARM_PORTS_OPEN = WarningType.hazard(
+                    Risk.EXPOSURE,
+                    "swarm-ports-open",
+                    "The swarm's ports are open to everyone",
+                    "A running node has a public address, and lacks the rules that admit only members to the swarm's"
+                            + " ports. Its host could not load them, or skep removed them because a node lost contact.",
+                    "Fix the cause, and apply again. If a node connects from another address than the swarm lists, add"
+                            + " that to `admit` in the `swarm` block. If another firewall protects the ports, set"
+                            + " `restrict_ports = false` there.")
+            .withoutRefusal()
+            .outsidePlans();
+
+    public static final WarningType FIREWALL_AFTER_JOIN = WarningType.hazard(
+            Risk.EXPOSURE,
             "firewall-after-join",
             "Node joins before it has its firewall",
             "An `allow` block needs an address that is known only after the node has joined, as when one"
                     + " apply replaces several hosts of `skep/keepalived`. Until then the new host's ports are open,"
                     + " and it cannot take the floating address.",
             "Replace one host in each apply.");
-
-    public static final WarningType PUBLISHED_PORT_CLOSED = WarningType.notice(
-            "published-port-closed",
-            "Firewall closes a published port",
-            "A service publishes a port that no host's firewall opens, so clients on other machines"
-                    + " cannot reach it. That is right for a port that must stay private, such as a database's or"
-                    + " one that a Compose file binds to `127.0.0.1`: a swarm publishes on all addresses, and only"
-                    + " the firewall keeps it closed.",
-            "Leave a private port closed, and accept this warning or stop publishing the port. Only if"
-                    + " the port is meant to be public, list it in an `allow` block of the firewall of the hosts"
-                    + " that clients connect to.");
 
     public static final WarningType PING_HIDES_FAILURE = WarningType.hazard(
             Risk.DATA,

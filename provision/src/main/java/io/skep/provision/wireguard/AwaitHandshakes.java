@@ -55,6 +55,15 @@ public record AwaitHandshakes(Address address, Address target) implements Step.H
 
     private static RemoteException timeout(MeshPeer self, List<MeshPeer> peers) {
         String names = peers.stream().map(AwaitHandshakes::describe).collect(Collectors.joining(", "));
+        if (self.device().equals(DataPathTunnels.DEVICE)) {
+            return new RemoteException(
+                            "Encrypted traffic does not pass: " + describe(self) + " had no WireGuard handshake with "
+                                    + names + " " + TimeLimits.within(TIMEOUT),
+                            /* retryable= */ false)
+                    .advising(
+                            TunnelControl.waysOut(
+                                    "Allow 2377/udp between the hosts in the provider's firewall or the router, and apply again."));
+        }
         return new RemoteException(
                         describe(self) + " had no WireGuard handshake with " + names + " " + TimeLimits.within(TIMEOUT)
                                 + ". Of each two hosts, one must be reachable from the other",

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /**
  * Gives a host's interface its key and address, and makes the host and its peers known to each other.
  *
+ * @param tunnelAddress empty for one of the {@link DataPathTunnels}, which has the address of its node
  * @param retiredKey a public key that the host must replace if it still has it, or an empty string
  */
 public record JoinMesh(Address address, Entries spec, String tunnelAddress, String retiredKey) implements Step {
@@ -33,7 +34,8 @@ public record JoinMesh(Address address, Entries spec, String tunnelAddress, Stri
 
     @Override
     public String title() {
-        return "Configure " + TunnelSpec.of(spec).device() + " on " + host().label() + " as " + tunnelAddress;
+        return "Configure " + TunnelSpec.of(spec).device() + " on " + host().label()
+                + (tunnelAddress.isEmpty() ? "" : " as " + tunnelAddress);
     }
 
     @Override
@@ -51,9 +53,9 @@ public record JoinMesh(Address address, Entries spec, String tunnelAddress, Stri
                     "The endpoint of " + host().label() + " must be " + TunnelSpec.ENDPOINT_FORM + ".",
                     NextStep.manual("Set it in \"endpoints\"."));
         }
-        String publicKey =
-                new TunnelControl(host(), tunnel.device()).configure(context, tunnel, tunnelAddress, retiredKey);
-        MeshPeer self = tunnel.toPeer(publicKey, tunnelAddress);
+        String own = tunnel.isDataPath() ? dataPathAddress(context, tunnel) : tunnelAddress;
+        String publicKey = new TunnelControl(host(), tunnel.device()).configure(context, tunnel, own, retiredKey);
+        MeshPeer self = tunnel.toPeer(publicKey, own);
         Collection<MeshPeer> peers = MeshPeers.current(context, address).values();
         List<MeshPeer> mesh = Stream.concat(peers.stream(), Stream.of(self)).toList();
         for (MeshPeer peer : peers) {
@@ -61,5 +63,16 @@ public record JoinMesh(Address address, Entries spec, String tunnelAddress, Stri
         }
         MeshPeers.write(context, self, mesh);
         return self.toOutputs();
+    }
+
+    private String dataPathAddress(ApplyContext context, TunnelSpec tunnel)
+            throws RemoteException, InterruptedException {
+        return tunnel.dataPath()
+                .resolve(context)
+                .orElseThrow(
+                        () -> new UserError(
+                                host().label() + " has no address for its overlay traffic.",
+                                NextStep.manual(
+                                        "Set advertise_addr in its swarm block to an address that the other nodes can reach.")));
     }
 }

@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Answers the commands of {@link TunnelControl} on a simulated host. Every peer is connected, and no traffic is carried.
+ * Answers the commands of {@link TunnelControl} on a simulated host. Every peer is connected, unless the host has the file {@link #BLOCKED}. No traffic is carried.
  *
  * @param files the host's files, by path
  */
 public record SimulatedTunnels(SortedMap<String, String> files) {
 
-    private static final String PROGRAM = Command.quoteAll(TunnelControl.PROGRAM) + " ";
+    public static final String BLOCKED = "/run/tunnels-blocked";
+
+    private static final List<String> PROGRAMS = Stream.of("wg0", DataPathTunnels.DEVICE)
+            .map(device -> Command.quoteAll(TunnelControl.program(device)) + " ")
+            .toList();
     private static final String DIRECTORIES = "/etc/wireguard/skep-";
 
     /**
@@ -24,11 +29,15 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
      * @param machine tells this machine's keys from those of others
      */
     public Optional<CommandResult> respond(Command command, int machine) {
-        if (!command.line().startsWith(PROGRAM)) {
+        Optional<String> program =
+                PROGRAMS.stream().filter(command.line()::startsWith).findFirst();
+        if (program.isEmpty()) {
             return Optional.empty();
         }
-        List<String> words = List.of(
-                command.line().substring(PROGRAM.length()).replace("'", "").split(" ", -1));
+        List<String> words = List.of(command.line()
+                .substring(program.get().length())
+                .replace("'", "")
+                .split(" ", -1));
         String directory = DIRECTORIES + words.get(1) + "/";
         List<String> arguments = words.subList(2, words.size());
         switch (words.getFirst()) {
@@ -37,17 +46,18 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
                 files.replace(directory + "peers", String.join("\n", arguments));
                 files.remove(directory + "control");
             }
+            case "route" -> files.put(directory + "routed", "yes");
             case "remove" -> files.keySet().removeIf(path -> path.startsWith(directory));
             default -> {}
         }
-        return Optional.of(new CommandResult(0, describe(directory), ""));
+        return Optional.of(new CommandResult(0, describe(directory, words.get(1)), ""));
     }
 
     /** Returns the interfaces' addresses as {@code ip -o addr show} prints them. */
     public String addressLines() {
         StringBuilder lines = new StringBuilder();
         files.subMap(DIRECTORIES, DIRECTORIES + Character.MAX_VALUE).forEach((path, content) -> {
-            if (path.endsWith("/settings")) {
+            if (path.endsWith("/settings") && !path.startsWith(DIRECTORIES + DataPathTunnels.DEVICE + "/")) {
                 String device = path.substring(DIRECTORIES.length(), path.lastIndexOf('/'));
                 lines.append("9: %s    inet %s scope global %s\n".formatted(device, content.split(" ", 2)[0], device));
             }
@@ -65,19 +75,22 @@ public record SimulatedTunnels(SortedMap<String, String> files) {
     }
 
     /** Gives the answers of all verbs at once. A simulated key is its own public key, and a script other than the current one is its own digest. */
-    private String describe(String directory) {
+    private String describe(String directory, String device) {
         if (!files.containsKey(directory + "key")) {
             return "";
         }
         String peers = files.getOrDefault(directory + "peers", "")
                 .lines()
-                .map(peer -> "=peer " + peer + "\n=connected " + peer.split(",", 2)[0] + "\n")
+                .map(peer -> "=peer " + peer + "\n"
+                        + (files.containsKey(BLOCKED) ? "" : "=connected " + peer.split(",", 2)[0] + "\n"))
                 .collect(Collectors.joining());
-        return "=key %s\n=settings %s\n=control %s\n=loaded yes\n%s"
+        boolean loaded = !device.equals(DataPathTunnels.DEVICE) || files.containsKey(directory + "routed");
+        return "=key %s\n=settings %s\n=control %s\n%s%s"
                 .formatted(
                         files.get(directory + "key"),
                         files.get(directory + "settings"),
-                        files.getOrDefault(directory + "control", Sha256.hex(TunnelControl.SCRIPT)),
+                        files.getOrDefault(directory + "control", Sha256.hex(TunnelControl.script(device))),
+                        loaded ? "=loaded yes\n" : "",
                         peers);
     }
 }

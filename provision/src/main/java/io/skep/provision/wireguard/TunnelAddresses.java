@@ -51,7 +51,10 @@ record TunnelAddresses(Map<Address, String> assigned) {
         SortedMap<Address, TunnelSpec> specs = new TreeMap<>();
         Set<String> taken = new HashSet<>();
         for (Address tunnel : context.addresses(Kinds.WIREGUARD)) {
-            context.spec(tunnel).ifPresent(spec -> specs.put(tunnel, TunnelSpec.of(spec)));
+            context.spec(tunnel)
+                    .map(TunnelSpec::of)
+                    .filter(spec -> !spec.isDataPath())
+                    .ifPresent(spec -> specs.put(tunnel, spec));
             taken.add(before(context, tunnel).address());
         }
         specs.values().forEach(spec -> spec.address().ifPresent(taken::add));

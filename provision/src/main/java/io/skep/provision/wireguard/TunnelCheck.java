@@ -27,6 +27,9 @@ public final class TunnelCheck implements OrderRule {
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
         List<Diagnostic> errors = new ArrayList<>();
         for (Address tunnel : context.addresses(Kinds.WIREGUARD)) {
+            if (DataPathTunnels.isOne(tunnel)) {
+                continue;
+            }
             if (context.change(tunnel).builds()) {
                 findCollision(tunnel, context).ifPresent(errors::add);
             }
@@ -80,7 +83,7 @@ public final class TunnelCheck implements OrderRule {
         return one.host().equals(other.host())
                 && (one.device().equals(other.device())
                         || one.port() == other.port()
-                        || one.network().overlaps(other.network()));
+                        || (!other.isDataPath() && one.network().overlaps(other.network())));
     }
 
     private static boolean losesAddress(List<Node> steps, MeshPeer before) {

@@ -17,15 +17,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs {@code control.sh} for one interface of one host. */
+/** Runs {@code control.sh} for one interface of one host, or {@code data-path.sh} for that of the {@link DataPathTunnels}. */
 record TunnelControl(Address host, String device) {
 
-    static final String SCRIPT = Scripts.load(TunnelControl.class, "control.sh");
+    private static final String SCRIPT = Scripts.load(TunnelControl.class, "control.sh");
+
+    private static final String DATA_PATH_SCRIPT = Scripts.load(TunnelControl.class, "data-path.sh");
 
     /** The digest of the script of 0.6.0, which at boot gives up on a name that does not resolve. */
     private static final String SCRIPT_OF_0_6_0 = "5246fb9b2485cca5bbd78c33890ad32f2e1901a40dda8abea1bd4ef4ae6e29ea";
 
-    static final List<String> PROGRAM = List.of("sh", "-c", SCRIPT, "control");
+    static String script(String device) {
+        return device.equals(DataPathTunnels.DEVICE) ? DATA_PATH_SCRIPT : SCRIPT;
+    }
+
+    static List<String> program(String device) {
+        return List.of("sh", "-c", script(device), "control");
+    }
+
+    /** Returns what to do if the tunnels of the overlays do not work: the repair, and then the ways to do without them. */
+    static List<NextStep> waysOut(String repair) {
+        return List.of(
+                NextStep.manual(repair),
+                NextStep.manual(
+                        "If the hosts share a private network, set its address as each node's advertise_addr, and"
+                                + " encrypt_data_path = false in the top-level swarm block. Without such a network, that setting"
+                                + " sends the services' traffic in clear."));
+    }
 
     /**
      * What a host has stored.
@@ -38,8 +56,8 @@ record TunnelControl(Address host, String device) {
             return settings.getFirst().replaceFirst("/.*", "");
         }
 
-        boolean hasKnownScript() {
-            return script.equals(Sha256.hex(SCRIPT)) || script.equals(SCRIPT_OF_0_6_0);
+        boolean hasKnownScript(String device) {
+            return script.equals(Sha256.hex(TunnelControl.script(device))) || script.equals(SCRIPT_OF_0_6_0);
         }
 
         /** Returns whether the script lacks what the peers need. Without a name to resolve, the earlier one is as good. */
@@ -65,7 +83,8 @@ record TunnelControl(Address host, String device) {
     /** Configures the interface and returns its public key. The host makes a key if it has none, or the retired one. */
     String configure(ApplyContext context, TunnelSpec spec, String address, String retiredKey)
             throws RemoteException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(spec.network().toString()));
+        List<String> arguments =
+                new ArrayList<>(List.of(spec.isDataPath() ? "-" : spec.network().toString()));
         arguments.addAll(spec.settings(address));
         arguments.add(retiredKey);
         return answers(run(context, installing("configure", arguments)), "key").getFirst();
@@ -82,17 +101,25 @@ record TunnelControl(Address host, String device) {
         return answers(run(context, Command.mutating(words("handshakes", List.of()))), "connected");
     }
 
+    List<String> missingPackages(ApplyContext context) throws RemoteException, InterruptedException {
+        return answers(run(context, Command.mutating(words("prepare", List.of()))), "missing");
+    }
+
+    void routeOverlays(ApplyContext context) throws RemoteException, InterruptedException {
+        run(context, Command.mutating(words("route", List.of())));
+    }
+
     void remove(ApplyContext context) throws RemoteException, InterruptedException {
         run(context, Command.mutating(words("remove", List.of())));
     }
 
     /** Returns a command that also stores the script on the host. */
     private Command installing(String verb, List<String> arguments) {
-        return Command.mutating(words(verb, arguments)).withInput(SCRIPT.getBytes(StandardCharsets.UTF_8));
+        return Command.mutating(words(verb, arguments)).withInput(script(device).getBytes(StandardCharsets.UTF_8));
     }
 
     private String[] words(String verb, List<String> arguments) {
-        return Stream.of(PROGRAM, List.of(verb, device), arguments)
+        return Stream.of(program(device), List.of(verb, device), arguments)
                 .flatMap(List::stream)
                 .toArray(String[]::new);
     }
@@ -107,8 +134,13 @@ record TunnelControl(Address host, String device) {
                             host.label() + ": " + device + ": "
                                     + result.stderr().strip(),
                             /* retryable= */ false)
-                    .advising(NextStep.manual(
-                            "Choose an interface, subnet and port that are free on the host, or fix the host."));
+                    .advising(
+                            device.equals(DataPathTunnels.DEVICE)
+                                    ? waysOut(
+                                            "The tunnel needs Linux 4.17 or later, a free port 2377/udp, and WireGuard in the kernel or /dev/net/tun. Fix the host, and apply again.")
+                                    : List.of(
+                                            NextStep.manual(
+                                                    "Choose an interface, subnet and port that are free on the host, or fix the host.")));
         }
         return result;
     }

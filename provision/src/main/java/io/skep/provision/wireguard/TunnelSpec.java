@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  *
  * @param address the tunnel address, if the topology chooses it
  * @param endpoint where the peers reach the host; empty if they cannot
+ * @param dataPathPort the port of the overlay traffic; set only for one of the {@link DataPathTunnels}, which has no subnet
+ * @param dataPathAddr the address that the node of such a tunnel chooses
  */
 record TunnelSpec(
         String host,
@@ -24,7 +26,9 @@ record TunnelSpec(
         long port,
         long mtu,
         Optional<String> address,
-        MaybeKnown<String> endpoint) {
+        MaybeKnown<String> endpoint,
+        MaybeKnown<Long> dataPathPort,
+        MaybeKnown<String> dataPathAddr) {
 
     static final String ENDPOINT_FORM =
             "an IP address or a DNS name, with or without a port, such as \"203.0.113.7:51820\"";
@@ -47,21 +51,32 @@ record TunnelSpec(
         return Address.parse(host);
     }
 
+    boolean isDataPath() {
+        return dataPathPort.isSet();
+    }
+
+    DataPathAddress dataPath() {
+        return new DataPathAddress(hostAddress(), dataPathAddr.known());
+    }
+
     Cidr network() {
         return Cidr.parseIpv4(subnet).orElseThrow();
     }
 
     /** Returns the interface's settings as the host stores them. */
     List<String> settings(String tunnelAddress) {
+        if (isDataPath()) {
+            return List.of(tunnelAddress, Long.toString(port), Long.toString(mtu), Long.toString(dataPathPort.get()));
+        }
         return List.of(tunnelAddress + "/" + network().prefixLength(), Long.toString(port), Long.toString(mtu));
     }
 
     MeshPeer toPeer(String publicKey, String tunnelAddress) {
-        return new MeshPeer(host, device, publicKey, tunnelAddress, endpointWithPort());
+        String endpoint = isDataPath() ? tunnelAddress : this.endpoint.known().orElse("");
+        return new MeshPeer(host, device, publicKey, tunnelAddress, withPort(endpoint));
     }
 
-    private String endpointWithPort() {
-        String text = endpoint.known().orElse("");
+    private String withPort(String text) {
         if (text.isEmpty() || WITH_PORT.matcher(text).matches()) {
             return text;
         }

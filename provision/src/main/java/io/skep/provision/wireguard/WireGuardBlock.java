@@ -115,6 +115,8 @@ public final class WireGuardBlock implements BlockType {
                 .ifPresent(problem -> problems.put(SettingControls.HOSTS, problem));
         if (!fields.device().matches("[a-zA-Z][\\w-]{0,14}")) {
             problems.put(INTERFACE.name(), "The interface must be a name of up to 15 letters, digits, - and _.");
+        } else if (fields.device().equals(DataPathTunnels.DEVICE)) {
+            problems.put(INTERFACE.name(), "That is the interface of encrypt_data_path. Choose another name.");
         }
         if (fields.port() < 1 || fields.port() > 65535) {
             problems.put("port", "The port must be from 1 to 65535.");

@@ -37,6 +37,7 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
 
     private static final String NOT_CONFIGURED = "not configured";
     private static final String PEERS_OUTDATED = "peers outdated";
+    private static final String ADDRESS_CHANGED = "address changed";
     private static final String SCRIPT_OUTDATED = "boot script outdated";
     private static final Schema SCHEMA = Schema.of(WireGuardBlock.INTERFACE);
 
@@ -73,10 +74,12 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
         Address host = OnHostType.hostOf(target.address(), target.desired().orElseGet(target::spec));
         TunnelSpec spec = TunnelSpec.of(target.spec());
         Optional<TunnelControl.Status> found;
+        boolean hasMoved;
         try {
             found = context.observed(host) instanceof Observed.Present
                     ? new TunnelControl(host, spec.device()).read(context)
                     : Optional.empty();
+            hasMoved = found.isPresent() && hasMoved(context, host, spec, found.get());
         } catch (RemoteException | UserError failure) {
             // The settings that create the interface report the unreachable host.
             return target.stored().isPresent()
@@ -87,11 +90,22 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
         if (target.stored().isEmpty() || (found.isEmpty() && !host.equals(spec.hostAddress()))) {
             return adopt(target, found, peers);
         }
-        String status = found.map(own -> summarize(own, spec, MeshPeer.of(target.outputs()), peers))
-                .orElse(NOT_CONFIGURED);
+        String status = hasMoved
+                ? ADDRESS_CHANGED
+                : found.map(own -> summarize(own, spec, MeshPeer.of(target.outputs()), peers))
+                        .orElse(NOT_CONFIGURED);
         return new Observed.Present(
                 target.spec().with(STATUS, Values.text(status)),
                 target.outputs().with(Kinds.HOST, Values.text(host.toString())));
+    }
+
+    private static boolean hasMoved(ReadContext context, Address host, TunnelSpec spec, TunnelControl.Status found)
+            throws RemoteException, InterruptedException {
+        return spec.isDataPath()
+                && new DataPathAddress(host, spec.dataPathAddr().known())
+                        .resolve(context)
+                        .filter(address -> !address.equals(found.address()))
+                        .isPresent();
     }
 
     /** Keeps the key and address of a tunnel that the state lacks, unless another host has got that address since. */
@@ -107,7 +121,7 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
     private static String summarize(TunnelControl.Status found, TunnelSpec spec, MeshPeer self, List<MeshPeer> peers) {
         if (!found.publicKey().equals(self.publicKey())) {
             return "key differs";
-        } else if (!found.settings().equals(spec.settings(self.address())) || !found.hasKnownScript()) {
+        } else if (!found.settings().equals(spec.settings(self.address())) || !found.hasKnownScript(spec.device())) {
             return "files differ";
         } else if (!found.loaded()) {
             return "interface differs";
@@ -156,6 +170,14 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
         String retiredKey = context.change(tunnel) instanceof Change.Replace
                 ? TunnelAddresses.before(context, tunnel).publicKey()
                 : "";
+        if (DataPathTunnels.isOne(tunnel)) {
+            Address host = OnHostType.hostOf(tunnel, spec);
+            return List.of(
+                    new InstallWireGuard(tunnel, host),
+                    new JoinMesh(tunnel, spec, /* tunnelAddress= */ "", retiredKey),
+                    new AwaitHandshakes(tunnel, host),
+                    new RouteOverlays(tunnel, host));
+        }
         // Without an address, TunnelCheck refuses the plan.
         return TunnelAddresses.planned(context, tunnel)
                 .map(address -> new JoinMesh(tunnel, spec, address, retiredKey))
@@ -184,6 +206,15 @@ public final class WireGuardType implements ResourceType, Diffing, OnHosts, Rehe
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of(
-                "join-mesh", JoinMesh.class, "await-handshakes", AwaitHandshakes.class, "leave-mesh", LeaveMesh.class);
+                "join-mesh",
+                JoinMesh.class,
+                "await-handshakes",
+                AwaitHandshakes.class,
+                "leave-mesh",
+                LeaveMesh.class,
+                "install-wireguard",
+                InstallWireGuard.class,
+                "route-overlays",
+                RouteOverlays.class);
     }
 }

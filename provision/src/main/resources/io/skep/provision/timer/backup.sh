@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC2046,SC2086,SC2034
 # Backs up the declared volume $name, and holds the lock that its moves and restores take. $stop, $keep, $drills and $service are the
-# settings of the backup block, and dump runs its command, if $dumps. $stop_seconds is set if a task may take over 5 minutes to stop.
+# settings of the backup block, and dump runs its command, if $dumps. $loads says that a restore needs only that dump.
+# $stop_seconds is set if a task may take over 5 minutes to stop.
 #
 # A backup that skep asks for is a manual one, or the last one before the volume is removed. Its snapshot has the tag run:manual. It
 # neither counts for $keep nor applies it, and a scheduled backup removes it once it is $manual_seconds old.
@@ -9,8 +10,7 @@
 # ones, and the swarm keeps trying until the data is back. A link to itself takes the data's place. The engine removes no volume whose
 # path it cannot resolve, which matters after its restart, when the keeper cannot start either.
 
-# A link that each backup updates, so that the data can be put back without the engine.
-volume=$state/volume aside=false others='' stopped='' skipped=false
+aside=false others='' stopped='' skipped=false torn='' superseded=''
 
 # Takes the lock with this flock command.
 lock() { (umask 077; mkdir -p "/run/skep-volumes/$name") && exec 8> "/run/skep-volumes/$name/lock" && "$@" 8; }
@@ -31,7 +31,11 @@ resume() {
     for each in $others; do docker start "$each" > /dev/null 8>&- || echo "cannot start the container $each again"; done
 }
 
-clean_up() { resume || failure="the data is still in $root/volumes/$name/stopped"; }
+clean_up() {
+    resume_writers
+    resume || failure="the data is still in $root/volumes/$name/stopped"
+    remove_copy
+}
 
 find_task() {
     failure='the engine does not respond'
@@ -44,6 +48,9 @@ has_changed_since() { [ -n "$({ find _data -cnewer "$1" || find _data -newer "$1
 
 # A service that has had a task here may just be replacing it.
 run_dump() {
+    # The backup of another volume may have paused the task.
+    take_turn
+    exec 7>&-
     for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
         find_task
         if [ -n "$task" ] || [ -z "$(tasks --all --quiet)" ]; then break; fi
@@ -138,11 +145,9 @@ save() {
     [ -n "$outside$(find_first ! -type d)" ] || reason=empty
     # A task whose data is not in the volume would lose it.
     if $stop && [ -z "$outside" ] && [ $reason != empty ]; then stop_tasks; fi
-    began=$(date +%s) invested=true
-    try backup --host "$topology" --tag "$name:$reason$series$marks$($skipped && echo ,at-rest)" _data
-    snapshot=$(sed -n 's/^snapshot \([0-9a-f]*\) saved.*/\1/p' "$run/log")
-    [ -n "$snapshot" ] || fail 'restic did not name the snapshot'
-    if [ -n "$some_file" ] && grep -q '^processed 0 files' "$run/log"; then fail 'the snapshot is incomplete, because the volume lost all its files meanwhile'; fi
+    began=$(date +%s) invested=true tags=$name:$reason$series$marks
+    ! $skipped || tags=$tags,at-rest
+    if [ -n "$outside" ] || [ $reason = empty ] || { $loads && [ -n "${task-}" ]; }; then read_files; else read_moment; fi
     resume || fail "the data is still in $root/volumes/$name/stopped"
     [ -z "$outside" ] || fail "the snapshot is incomplete, because the service keeps files in its image's VOLUME $(printf '%s\n' "$outside" | head -n 1 | cut -d ' ' -f 3-), an anonymous volume. Give the service a mount with that target"
     $skipped || return 0
@@ -156,7 +161,7 @@ save() {
 
 remove_expired_manual() {
     try snapshots --no-lock --compact --host "$topology" \
-        $(for each in '' :incomplete :empty :failed-drill; do echo "--tag=$name$each$series,run:manual"; done) > /dev/null
+        $(for each in '' :incomplete :torn :empty :failed-drill; do echo "--tag=$name$each$series,run:manual"; done) > /dev/null
     oldest=$(date -d "@$(($(date +%s) - manual_seconds))" '+%Y-%m-%d %H:%M:%S')
     expired=$(grep '^[0-9a-f]\{8\}  ' "$run/log" | awk -v oldest="$oldest" '$2 " " $3 < oldest { print $1 }' | grep -vxF "$spared" || :)
     [ -z "$expired" ] || try forget --prune $expired
@@ -169,7 +174,7 @@ remove_old() {
     if $drills; then spared=$(readlink "$run-drill/checking" || :; readlink "$run-drill/proven" || readlink "$state-drill/proven" || :); fi
     remove_expired_manual
     set -- --host "$topology" --tag "$name$series" --tag "$name:incomplete$series" --tag "$name:empty$series" \
-        --tag "$name:failed-drill$series" --group-by host,tags --keep-tag run:manual $keep
+        --tag "$name:torn$series" --tag "$name:failed-drill$series" --group-by host,tags --keep-tag run:manual $keep
     if $drills; then
         try forget --dry-run --compact "$@" > /dev/null
         old=$(sed -n '/^remove [0-9]* snapshots:$/,/^\([0-9]* snapshots\)\{0,1\}$/s/^\([0-9a-f]\{8\}\)  .*/\1/p' "$run/log")
@@ -204,14 +209,21 @@ back_up() { # [now [manual|last LINEAGE]]
     require_open_series
     # This writes a lock, so it finds storage that takes nothing before the command runs.
     if $dumps || ! $stop; then try cat config > /dev/null; fi
-    cd -P "$volume" || exit
+    remove_copy
+    cd "$volume" || exit
+    export PWD
     if $last_one; then prepare_last; elif $dumps; then run_dump; fi
     save
     cd /
     exec 8>&-
     # The volume may have been restored elsewhere during a long backup.
     require_open_series
-    if [ $reason = empty ]; then
+    # These only served a later pass. One that stays is an incomplete snapshot, which keep removes in time.
+    [ -z "$superseded" ] || logged forget $superseded > /dev/null
+    if [ -n "$torn" ]; then
+        retag "$snapshot" "$name:incomplete" "$name:torn"
+        fail "the snapshot may be torn, because $torn"
+    elif [ $reason = empty ]; then
         find_newest "$name"
         [ -z "$newest" ] || $last_one || fail "the volume has lost all its files since snapshot $newest, which stays the newest good one"
         echo "warning: volume $name has no files, so this snapshot is not a good one. If a service should have written some, check its mount's target"
@@ -238,7 +250,8 @@ back_up() { # [now [manual|last LINEAGE]]
     failure=
 }
 
-# This runs every minute, because a power loss can leave the data aside.
+# This runs every minute, because a kill or a power loss can leave the data aside, or its copy.
 if [ -d "$volume/stopped/_data" ]; then
     (lock flock -n || exit 0; put_back; start_keeper)
 fi
+if [ -d "$copy" ]; then (lock flock -n || exit 0; remove_copy || :); fi

@@ -128,6 +128,7 @@ try() {
     while logged "$@"; judge "$1"; [ "$status" != 0 ]; do
         [ -z "$cause" ] || fail "restic $1: $cause"
         if [ "$status" = 3 ] && [ "$1" = backup ]; then
+            if ${expects_changes:-false} && only_vanished; then return 0; fi
             # Another pass reads only what has changed, and finds the new names.
             if [ $passes -lt 3 ] && only_vanished; then passes=$((passes + 1)); continue; fi
             fail 'the snapshot is incomplete, because some files could not be read'

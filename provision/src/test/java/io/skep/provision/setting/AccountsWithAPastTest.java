@@ -172,16 +172,17 @@ class AccountsWithAPastTest {
     }
 
     @Test
-    void an_absent_account_returns_as_it_was() throws Exception {
+    void an_absent_account_stays_deleted_without_its_block() throws Exception {
         host.exec("useradd -m -G adm -e 2020-01-01 -p secret pi");
-        String before = host.exec(ACCOUNTS);
         Resource absent = user("pi", "absent", true);
         host.apply(absent);
         assertThat(host.exec("grep -c '^pi:' /etc/passwd /etc/shadow; getent group adm"))
                 .doesNotContain(":1", "pi");
-        assertThat(host.onRemoval(absent)).contains("the account is restored");
+        String deleted = host.exec(ACCOUNTS);
+        assertThat(host.exec("grep -rl secret /var/lib/skep || :")).isEmpty();
+        assertThat(host.onRemoval(absent)).contains("the account stays deleted");
         host.remove(absent);
-        assertThat(host.exec(ACCOUNTS)).isEqualTo(before);
+        assertThat(host.exec(ACCOUNTS)).isEqualTo(deleted);
         host.expectRefusal(user("admin", "absent", true), "skep logs in as admin");
     }
 }

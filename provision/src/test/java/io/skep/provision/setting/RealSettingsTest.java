@@ -145,7 +145,7 @@ class RealSettingsTest {
                 AWKWARD + "\r\n\n",
                 "validate",
                 List.of("grep", "-q", "it's", "%s"));
-        assertThat(host.differences(config)).singleElement().asString().contains("earlier");
+        assertThat(host.differences(config)).containsExactly("content (sensitive value)");
         host.apply(config);
         assertThat(host.exec("stat -c '%U %a' /etc/app.conf; cat /etc/app.conf"))
                 .isEqualTo("admin 640\n" + AWKWARD);

@@ -69,6 +69,22 @@ class ResticCheckTest {
     }
 
     @Test
+    void only_a_new_and_likely_failure_needs_consent() {
+        assertThat(refuses(new Swarm("rocky-9", "debian-13", Format.UNKNOWN, true)))
+                .isTrue();
+        assertThat(refuses(new Swarm("ubuntu-2204-lts", "debian-13", Format.UNKNOWN, true)))
+                .isTrue();
+        assertThat(refuses(new Swarm("=candidate 0.12.1", "=candidate 0.12.1", Format.UNKNOWN, true)))
+                .isFalse();
+        assertThat(refuses(new Swarm("=version 0.13.1", "=version 0.18.0", Format.TWO, false)))
+                .isFalse();
+    }
+
+    private static boolean refuses(Swarm swarm) {
+        return new ResticCheck().check(swarm.plan).getFirst().refuses();
+    }
+
+    @Test
     void a_block_that_may_provide_restic_is_not_refused() {
         Swarm swarm = new Swarm("=version 0.18.0", "=candidate none", Format.UNKNOWN, true);
         swarm.add("package.skep_rsync[\"w\"]", names("w", "rsync"), true);

@@ -9,7 +9,9 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
@@ -54,6 +56,26 @@ class SettingDecisionWarningsTest {
     }
 
     @Test
+    void values_in_fstab_and_in_a_keys_options_are_hidden_unless_the_topology_has_them() {
+        Resource share =
+                setting("mount", "s", "path", "/s", "device", "//nas/s", "type", "cifs", "options", "ro,vers=3.0");
+        assertThat(observation(
+                                share,
+                                "=real /etc/fstab\t/etc/fstab",
+                                file("/etc/fstab", "//nas/s /s cifs vers=3.0,pw=canary,canary,uid=7 0 0"))
+                        .values()
+                        .get("options")
+                        .toString())
+                .contains("vers=3.0", "pw=(hidden)")
+                .doesNotContain("canary");
+
+        String keys = file("/home/ann/.ssh/authorized_keys", "command=\"run \\\"canary\\\" canary\",no-pty " + KEY);
+        assertThat(observation(USER_WITH_KEY, ANN, keys).values().get("keys").toString())
+                .contains("no-pty " + KEY)
+                .doesNotContain("canary");
+    }
+
+    @Test
     void a_new_account_is_told_what_it_finds_on_the_host() {
         assertThat(applied(USER_WITH_KEY)).isEmpty();
         assertRaised(
@@ -67,12 +89,19 @@ class SettingDecisionWarningsTest {
 
     @Test
     void access_that_a_block_seems_to_end_but_does_not_is_reported() {
-        assertRaised(SettingWarnings.USER_KEEPS_SUDO, applied(USER, ANN, "=sudoers /etc/sudoers:ann ALL=(ALL) ALL"));
+        Diagnostic standing = assertRaised(
+                SettingWarnings.USER_KEEPS_SUDO, applied(USER, ANN, "=sudoers /etc/sudoers:ann ALL=(ALL) ALL"));
+        assertThat(standing.refuses())
+                .as("skep never gave her sudo, so nothing is revoked")
+                .isFalse();
 
-        Resource absent = setting("user", "ann", "name", "ann", "absent", true);
-        SettingIntent leaving = INTENT.withClaims(read(absent).claims(), List.of());
-        assertRaised(
-                SettingWarnings.REMOVED_USER_HAS_ACCESS, decide(absent, true, leaving, note(absent, "uid", "1000")));
+        SettingIntent asAnn = new SettingIntent(
+                INTENT.phase(), List.of(), List.of("ann"), List.of(), Optional.empty(), false, "ann", INTENT.owner());
+        assertThat(assertRaised(
+                                SettingWarnings.REMOVED_USER_HAS_ACCESS,
+                                decide(USER, true, asAnn, ANN, note(USER, "created", "")))
+                        .refuses())
+                .isTrue();
     }
 
     @Test
@@ -88,6 +117,14 @@ class SettingDecisionWarningsTest {
         assertRaised(
                 SettingWarnings.MOUNT_LOSES_FILES,
                 applied(memory, "=mounted /data\t" + before, "=filled /data\t", note(memory, "entry", before)));
+    }
+
+    @Test
+    void a_mount_that_asks_for_formatting_needs_no_consent() {
+        Resource asking = setting("mount", "data", "path", "/data", "device", "/dev/sdb", "format", true);
+
+        assertThat(applied(asking, "=disk /dev/sdb\t/dev/sdb", "=blank /dev/sdb\t"))
+                .isEmpty();
     }
 
     @Test
@@ -119,7 +156,12 @@ class SettingDecisionWarningsTest {
     void a_file_that_is_public_has_moved_or_has_another_owner_is_reported() {
         String existing = file("/etc/motd", "old");
         assertThat(applied(MOTD, existing)).isEmpty();
-        assertRaised(SettingWarnings.SECRET_FILE_READABLE, decide(MOTD, false, INTENT.withSensitive(true), existing));
+        Value secret = new Value.Secret(Values.text("word=1"), new Value.Source("", Entries.NONE));
+        Resource token = setting("line", "s", "path", "/etc/motd", "match", "^word=", "content", secret);
+        SettingObservation closing = observation(token, existing);
+        assertThat(closing.warnings()).isEmpty();
+        assertThat(closing.changes().get("mode")).isEqualTo(Values.texts(List.of("0644", "0640")));
+        assertRaised(SettingWarnings.SECRET_FILE_READABLE, observed(token, file("/etc/motd", "word=1")));
         assertRaised(
                 SettingWarnings.SETTING_HAS_OTHER_OWNER,
                 applied(MOTD, note(MOTD, "owner.other", "file.motd of the topology blog")));
@@ -187,12 +229,16 @@ class SettingDecisionWarningsTest {
     }
 
     private static List<Diagnostic> observed(Resource setting, String... answers) {
+        return observation(setting, answers).warnings();
+    }
+
+    private static SettingObservation observation(Resource setting, String... answers) {
         RefreshTarget target =
                 new RefreshTarget(setting.address(), Optional.of(setting.spec()), Optional.empty(), Entries.NONE);
         SettingObservation seen =
                 new SettingObservation(kind(setting), target, List.of(setting.spec()), facts(answers), INTENT);
         read(setting).observe(seen);
-        return seen.warnings();
+        return seen;
     }
 
     private static SettingFacts facts(String... answers) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.effect.Effect;
-import io.skep.plans.failure.UserError;
 import io.skep.plans.testing.FakePlanContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.LocalCommands;
@@ -28,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingSideEffectsTest {
 
     private static final Resource HELLO = setting("package", "a", "names", List.of("hello"));
-
-    /** Ends the actions and their transaction at once, as a crash does. */
-    private static final String CRASH = "kill -9 $(cut -d ' ' -f 4 /proc/$PPID/stat) $PPID; exit 1";
 
     @TempDir
     private static Path directory;
@@ -205,25 +201,6 @@ class SettingSideEffectsTest {
         host.expectRefusal(bound("bind,ro,nosuid", "writer"), "The change was undone");
         assertThat(host.exec(flags)).isEqualTo("rw,nodev,relatime");
         host.remove(bound("bind,nodev"));
-    }
-
-    @Test
-    void an_account_returns_whole_although_crashes_interrupt_that() throws Exception {
-        String accounts = "sort /etc/passwd /etc/shadow /etc/group /etc/subuid";
-        host.exec("useradd -m -G adm -p secret pi");
-        String before = host.exec(accounts);
-        Resource absent = setting("user", "pi", "name", "pi", "absent", true);
-        host.apply(absent);
-
-        intercept("mv", "*/etc/shadow", CRASH);
-        assertThatThrownBy(() -> host.remove(absent)).isInstanceOf(UserError.class);
-        host.exec("rm /usr/local/sbin/mv");
-        intercept("gpasswd", "*", CRASH);
-        assertThatThrownBy(() -> host.remove(absent)).isInstanceOf(UserError.class);
-        host.exec("rm /usr/local/sbin/gpasswd");
-        host.remove(absent);
-
-        assertThat(host.exec(accounts)).isEqualTo(before);
     }
 
     @Test

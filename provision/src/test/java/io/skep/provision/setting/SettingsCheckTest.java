@@ -11,6 +11,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.FakePlanContext;
 import io.skep.provision.setting.SettingReadings.Reading;
+import io.skep.provision.setting.core.CausingFiles;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.SettingIntent;
 import io.skep.provision.warning.SettingWarnings;
@@ -19,9 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the warnings that are about a host, and not about one of its settings. */
+/** Tests the warnings that are about a host, and which hazards of its settings refuse a plan. */
 class SettingsCheckTest {
     private static final Resource MOTD = SettingsOnHost.setting("file", "motd", "path", "/etc/motd", "content", "x");
+
+    private static final SettingIntent INTENT = new SettingIntent(
+            SettingIntent.Phase.PLAN,
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            false,
+            "root",
+            new Ownership("shop", "own"));
 
     @Test
     void a_host_that_does_not_respond_is_not_compared() {
@@ -36,21 +47,33 @@ class SettingsCheckTest {
     void a_failed_undo_is_about_the_host() {
         SettingFacts facts =
                 SettingFacts.parse("=undo_failed /undo-failed.1\n=end 0").getFirst();
-        SettingIntent intent = new SettingIntent(
-                SettingIntent.Phase.PLAN,
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                false,
-                "root",
-                new Ownership("shop", "own"));
         PlanContext plan =
-                newFile(new Observed.Absent(), Map.of(MOTD.address(), new Reading(facts, intent, false, List.of())));
+                newFile(new Observed.Absent(), Map.of(MOTD.address(), new Reading(facts, INTENT, false, List.of())));
 
         Diagnostic warning = assertRaised(SettingWarnings.SETTING_UNDO_FAILED, new SettingsCheck().check(plan));
 
         assertThat(warning.tag().orElseThrow().resources()).containsExactly("host.real");
+    }
+
+    @Test
+    void a_hazard_refuses_only_a_change_of_its_setting_that_leaves_the_cause_in_place() {
+        Resource cause = SettingsOnHost.setting("file", "cause", "path", "/etc/cause", "absent", true);
+
+        assertThat(refuses(new FakePlanContext().withCreated(MOTD))).isTrue();
+        assertThat(refuses(new FakePlanContext().withDesired(MOTD.address(), MOTD.spec())))
+                .isFalse();
+        assertThat(refuses(new FakePlanContext().withCreated(MOTD).withCreated(cause)))
+                .isFalse();
+    }
+
+    private static boolean refuses(FakePlanContext plan) {
+        Diagnostic hazard = SettingWarnings.SSHD_LINE_OVERRIDDEN
+                .of("another file wins.")
+                .with(new CausingFiles(List.of("/etc/cause")));
+        Reading reading = new Reading(SettingFacts.parse("=end 0").getFirst(), INTENT, false, List.of(hazard));
+        PlanContext read = plan.withSurvey(new SettingReadings(Map.of(), Map.of(), Map.of(MOTD.address(), reading)));
+        return assertRaised(SettingWarnings.SSHD_LINE_OVERRIDDEN, new SettingsCheck().check(read))
+                .refuses();
     }
 
     private static PlanContext newFile(Observed observed, Map<Address, Reading> readings) {

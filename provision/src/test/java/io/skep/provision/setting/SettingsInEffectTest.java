@@ -164,17 +164,27 @@ class SettingsInEffectTest {
     }
 
     @Test
-    void a_plan_warns_of_a_secret_in_a_file_that_all_may_read() throws Exception {
+    void a_secret_closes_a_file_that_all_may_read_until_it_is_removed() throws Exception {
         Value secret = new Value.Secret(Values.text("password=1"), new Value.Source("", Entries.NONE));
         List<Resource> settings = List.of(
                 setting("file", "s", "path", "/srv/open", "content", secret),
                 setting("line", "s", "path", "/srv/open", "match", "^password=", "content", secret));
         for (Resource setting : settings) {
-            host.exec("echo > /srv/open; chmod 644 /srv/open");
-            assertThat(host.warnings(setting)).containsExactly(SettingWarnings.SECRET_FILE_READABLE.id());
-            host.exec("chmod 640 /srv/open");
-            assertThat(host.warnings(setting)).isEmpty();
+            host.exec("echo a > /srv/open; chmod 664 /srv/open");
+            host.apply(setting);
+            assertThat(host.exec("stat -c %a /srv/open")).isEqualTo("660");
+            assertThat(host.standingWarnings(setting)).isEmpty();
+
+            host.exec("chmod 664 /srv/open");
+            assertThat(host.standingWarnings(setting)).containsExactly(SettingWarnings.SECRET_FILE_READABLE.id());
+            host.exec("chmod 660 /srv/open");
+            host.remove(setting);
+            assertThat(host.exec("stat -c %a /srv/open; cat /srv/open")).isEqualTo("664\na");
         }
+        Resource open = setting("file", "s", "path", "/srv/open", "content", secret, "mode", "0644");
+        host.apply(open);
+        assertThat(host.exec("stat -c %a /srv/open")).isEqualTo("644");
+        host.remove(open);
     }
 
     @Test

@@ -163,10 +163,7 @@ class SettingsWithAPastTest {
                 setting("line", "b", "path", "/srv/l.conf", "content", "a.b = $(c)", "after", "^\\[extra]"),
                 setting("line", "c", "path", "/srv/l.conf", "content", "Last", "before", "^Match"),
                 setting("line", "d", "path", "/srv/l.conf", "match", "^Old", "absent", true));
-        assertThat(host.differences(lines.getFirst()))
-                .singleElement()
-                .asString()
-                .contains("#Port 22", "Port 1");
+        assertThat(host.differences(lines.getFirst())).containsExactly("content (sensitive value)");
         for (Resource line : lines) {
             host.apply(line);
         }
@@ -342,7 +339,7 @@ class SettingsWithAPastTest {
         host.exec("mkdir /scratch; echo '" + fstab + "' > /etc/fstab; mount /scratch");
         Resource mount =
                 setting("mount", "a", "path", "/scratch/", "device", "tmpfs", "type", "tmpfs", "options", "size=16m");
-        assertThat(host.differences(mount)).contains("options \"size=8m\"");
+        assertThat(host.differences(mount)).contains("options \"size=(hidden)\"");
         host.apply(mount);
         assertThat(host.exec("cat /etc/fstab")).isEqualTo("tmpfs /scratch tmpfs size=16m,nofail 0 0\n# last");
         host.exec("touch /scratch/kept");

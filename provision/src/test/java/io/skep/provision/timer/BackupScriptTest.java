@@ -283,7 +283,8 @@ class BackupScriptTest extends BackupScriptFixture {
         install(STOP.with("keep", Entries.NONE.with("last", Values.number(1))));
         run(BackupRecord.seedCommand(
                         "db",
-                        List.of(new Snapshot("1", Instant.EPOCH, Quality.GOOD, "", false, false, ZoneOffset.UTC)),
+                        List.of(new Snapshot(
+                                "1", Instant.EPOCH, Quality.GOOD, "", false, false, false, ZoneOffset.UTC)),
                         Optional.empty())
                 .line());
         for (Map.Entry<String, String> fault : Map.of(

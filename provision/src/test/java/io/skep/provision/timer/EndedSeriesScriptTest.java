@@ -99,19 +99,6 @@ class EndedSeriesScriptTest extends BackupScriptFixture {
         assertThat(run("timeout 60 cat written")).contains("db:ended,series:7000");
     }
 
-    @Test
-    void only_the_unchanged_scripts_of_release_0_5_are_taken_for_it() throws Exception {
-        TimerScript backup = BackupScript.of(install(FIELDS)).getFirst();
-        TimerScript drill = BackupScript.of(install(WITH_DRILL)).getLast();
-
-        assertThat(BackupScript.isFromEarlierRelease(earlier("backup"), backup)).isTrue();
-        assertThat(BackupScript.isFromEarlierRelease(earlier("drill"), drill)).isTrue();
-        assertThat(BackupScript.isFromEarlierRelease(earlier("backup").replace("sleep 1", "sleep 2"), backup))
-                .isFalse();
-        assertThat(BackupScript.isFromEarlierRelease(earlier("drill") + "exit\n", drill))
-                .isFalse();
-    }
-
     private BackupSpec withGoodSnapshot(Entries fields) throws Exception {
         BackupSpec spec = install(fields);
         initialize(spec);

@@ -3,7 +3,6 @@ package io.skep.provision.timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
@@ -96,19 +95,6 @@ class ManualBackupScriptTest extends BackupScriptFixture {
         assertThat(run("cat arguments")).contains("run:manual,lineage:L1,at-rest");
         run("rm " + VOLUME + "/_data/table; " + LAST);
         assertThat(record().failure()).as("an empty volume has nothing to lose").isEmpty();
-    }
-
-    @Test
-    void only_the_unchanged_script_of_release_0_4_is_taken_for_it() throws Exception {
-        TimerScript script = BackupScript.of(install(DAILY)).getFirst();
-        String earlier = Scripts.loadVerbatim(ManualBackupScriptTest.class, "backup-0.4.0.txt");
-
-        assertThat(BackupScript.isFromEarlierRelease(earlier, script)).isTrue();
-        assertThat(BackupScript.isFromEarlierRelease(earlier + "exit\n", script))
-                .isFalse();
-        assertThat(BackupScript.isFromEarlierRelease(
-                        earlier, BackupScript.of(install(STOP)).getFirst()))
-                .isFalse();
     }
 
     private void takeAt(String time, String tags) throws Exception {

@@ -99,16 +99,16 @@ class StuckBackupScriptTest extends BackupScriptFixture {
     }
 
     @Test
-    void the_unchanged_scripts_of_release_0_6_are_no_drift_and_still_stop_at_the_end_of_a_series() throws Exception {
+    void the_scripts_of_release_0_6_are_outdated_but_still_stop_at_the_end_of_a_series() throws Exception {
         List<TimerScript> scripts = BackupScript.of(
                 install(STOP.with("drill", Entries.NONE.with("command", Values.texts(List.of("true"))))));
         for (TimerScript script : scripts) {
             String name = script.name().endsWith("drill") ? "drill" : "backup";
             String earlier = Scripts.loadVerbatim(StuckBackupScriptTest.class, name + "-0.6.0.txt");
 
-            assertThat(BackupScript.isFromEarlierRelease(earlier, script)).isTrue();
+            assertThat(BackupScript.isFromEarlierRelease(earlier)).isTrue();
             assertThat(BackupScript.stopsAtSeriesEnd(earlier)).isTrue();
-            assertThat(BackupScript.isFromEarlierRelease(earlier.replace("wait=3600", "wait=36"), script))
+            assertThat(BackupScript.isFromEarlierRelease(TimerFile.render(script)))
                     .isFalse();
             assertThat(BackupScript.stopsAtSeriesEnd(
                             Scripts.loadVerbatim(StuckBackupScriptTest.class, name + "-0.5.0.txt")))

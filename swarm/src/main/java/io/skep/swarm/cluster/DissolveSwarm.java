@@ -50,6 +50,7 @@ public record DissolveSwarm(Address address) implements ClusterStep {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         dissolve(context);
+        new StoredUnlockKey(context.dataDirectory()).write("");
         return NO_SWARM;
     }
 

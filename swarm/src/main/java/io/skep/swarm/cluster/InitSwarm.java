@@ -77,6 +77,7 @@ public record InitSwarm(
         if (foreignReason.isPresent()) {
             throw alreadyInSwarmError(context, membership, "is already in a swarm, and " + foreignReason.get());
         }
+        StoredUnlockKey.update(context, SwarmSpec.of(context.resolve(spec)), engine::unlockKey);
         Optional<Integer> mtu = OverlayMtu.recordedIn(membership.cluster().labels());
         if (mtu.isPresent()) {
             context.note("overlay networks get the MTU of the link between the nodes, " + mtu.get());

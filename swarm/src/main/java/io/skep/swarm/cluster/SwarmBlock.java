@@ -120,6 +120,10 @@ public final class SwarmBlock implements BlockType {
             checkPools(spec.defaultAddrPool().known(), spec.subnetSize());
             checkCa(spec.ca(), spec.externalCa());
             checkRotation(spec);
+            Values.textsOf(body, SwarmSpec.ADMIT).stream()
+                    .filter(text -> Cidr.parseAddress(text).isEmpty())
+                    .forEach(text -> report(
+                            SwarmSpec.ADMIT, "\"" + text + "\" in admit is not an IP address such as 203.0.113.7."));
             long batch = spec.upgrade().batch();
             if (batch < 1 || batch > 10_000) {
                 report("upgrade.batch", "upgrade.batch must be between 1 and 10000, but it is " + batch + ".");

@@ -103,15 +103,20 @@ public final class SwarmDocument {
                 SwarmSpec.of(target.desired().orElse(Entries.NONE)).ca(),
                 values);
         return values.block("rotate", Rotation.observedValues(cluster))
-                // The swarm does not store these: the upgrade policy only affects plans, and logging is set on each
-                // service.
+                // The swarm does not store these: the upgrade policy only affects plans, the tunnels are on the hosts,
+                // and
+                // logging is set on each service.
                 .put(UpgradePolicy.BLOCK, requested.get(UpgradePolicy.BLOCK))
+                .put(SwarmSpec.ENCRYPT_DATA_PATH, requested.get(SwarmSpec.ENCRYPT_DATA_PATH))
                 .put(SwarmSpec.LOG_BLOCK, requested.get(SwarmSpec.LOG_BLOCK))
                 .put(Rotation.AFTER_JOIN, reference.get(Rotation.AFTER_JOIN))
                 .texts("default_addr_pool", cluster.json().path("DefaultAddrPool"))
                 .number("subnet_size", cluster.json().path("SubnetSize"))
                 .number("data_path_port", cluster.json().path("DataPathPort"))
                 .put("labels", OwnerLabels.userLabels(cluster.labels()))
+                // These are settings of the hosts' firewalls.
+                .put(SwarmSpec.RESTRICT_PORTS, requested.get(SwarmSpec.RESTRICT_PORTS))
+                .put(SwarmSpec.ADMIT, requested.get(SwarmSpec.ADMIT))
                 .entries();
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.settings.Rotation;
@@ -43,6 +44,7 @@ public record UpdateSwarm(
                     Rotation.due(SwarmSpec.of(desired), labels).updatePath(),
                     current -> SwarmDocument.patch(current, desired, removals, context.ownership()));
         });
+        StoredUnlockKey.update(context, SwarmSpec.of(desired), () -> Autolock.fetchKey(context));
         return SwarmCa.awaitRotation(context);
     }
 }

@@ -46,6 +46,14 @@ public final class FakeImages {
         changeListener.accept(this);
     }
 
+    /** Adds an image whose containers start with these variables, each as {@code NAME=value}. */
+    public synchronized void addWithVariables(String name, List<String> variables) {
+        add(name, "amd64");
+        variables.forEach(
+                byName.withObjectProperty(name).withObjectProperty("Config").putArray("Env")::add);
+        changeListener.accept(this);
+    }
+
     /** Removes an image, as {@code docker image rm} does. */
     public synchronized void remove(String name) {
         byName.remove(name);

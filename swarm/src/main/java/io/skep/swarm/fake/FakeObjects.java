@@ -130,6 +130,7 @@ final class FakeObjects {
                     accepted.stream()
                             .allMatch(label -> hasLabel(
                                     object.has("Spec") ? object.at("/Spec/Labels") : object.path("Labels"), label));
+                case "desired-state" -> accepted.contains(FakeTasks.desiredState(object));
                 case "_up-to-date" ->
                     store.findById("services", FakeTasks.serviceOf(object))
                             .filter(service -> tasks.isUpToDate(service, object))

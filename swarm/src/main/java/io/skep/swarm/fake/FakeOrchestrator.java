@@ -30,16 +30,17 @@ final class FakeOrchestrator {
     private final FakeUpdates updates;
     private final FakeJobs jobs;
 
-    FakeOrchestrator(FakeStore store, FakeTasks tasks) {
+    FakeOrchestrator(FakeStore store, FakeTasks tasks, FakeShutdowns shutdowns) {
         this.store = store;
         this.tasks = tasks;
-        this.updates = new FakeUpdates(store, tasks);
+        this.updates = new FakeUpdates(store, tasks, shutdowns);
         this.jobs = new FakeJobs(store, tasks);
     }
 
     /** Reconciles all services, or only those that have changed or whose tasks have. */
     void reconcile(boolean all) {
-        SortedSet<String> changed = store.pollChangedServices(all);
+        SortedSet<String> changed = new TreeSet<>(store.pollChangedServices(all));
+        changed.addAll(updates.pollDelayed());
         Set<String> updatedNodes = store.pollUpdatedNodes();
         changed.forEach(id -> reconcile(id, updatedNodes));
         if (store.load().pollReleased()) {
@@ -81,7 +82,7 @@ final class FakeOrchestrator {
             rolledBack = updates.advance(service, FakeTasks.isGlobal(service) ? coverNodes(service) : scale(service));
         } while (rolledBack);
         for (ObjectNode task : store.tasksOf(serviceId)) {
-            if (tasks.start(task)) {
+            if (!updates.waitsForPredecessor(task) && tasks.start(task)) {
                 replace(service, task);
             }
         }

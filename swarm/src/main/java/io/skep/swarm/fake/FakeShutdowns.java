@@ -2,6 +2,7 @@ package io.skep.swarm.fake;
 
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
+import io.skep.swarm.service.writer.SoleWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,14 +21,18 @@ import java.util.TreeMap;
 public final class FakeShutdowns {
     private final Map<String, Shutdown> byTask = new TreeMap<>();
     private final List<KilledTask> killed = new ArrayList<>();
+    private final List<SecondWriter> secondWriters = new ArrayList<>();
     private InstantSource clock = () -> Instant.EPOCH;
     private Duration needed = Duration.ZERO;
 
     /** A task that did not get the time that it needed, although its grace period allowed for it. */
     public record KilledTask(String service, String host) {}
 
+    /** A task that started while another on its node was still stopping, and could write to the same volume or bind mount. */
+    public record SecondWriter(SwarmTask started, SwarmTask stopping) {}
+
     /** {@code task} is a copy from the time of the signal. */
-    private record Shutdown(SwarmTask task, Instant end) {}
+    private record Shutdown(SwarmTask task, Instant start, Instant end) {}
 
     /** Makes the tasks with a long grace period need this long to stop, or their whole period if that is shorter. */
     public synchronized void takeUpTo(Duration time, InstantSource source) {
@@ -42,6 +47,29 @@ public final class FakeShutdowns {
         return tasks;
     }
 
+    /** Returns the second writers that were started since the last call. */
+    public synchronized List<SecondWriter> pollSecondWriters() {
+        List<SecondWriter> found = List.copyOf(secondWriters);
+        secondWriters.clear();
+        return found;
+    }
+
+    synchronized void noteStart(SwarmTask task) {
+        List<String> written = SoleWriter.written(task.template());
+        withContainers(task.nodeId(), List.of()).stream()
+                .filter(old -> !Collections.disjoint(written, SoleWriter.written(old.template())))
+                .forEach(old -> secondWriters.add(
+                        new SecondWriter(new SwarmTask(task.json().deepCopy()), old)));
+    }
+
+    /** Returns whether a task is stopping, and had its signal less than this long ago. */
+    synchronized boolean isStoppingForLessThan(SwarmTask task, Duration time) {
+        Shutdown shutdown = byTask.get(keyOf(task));
+        return shutdown != null
+                && !isOver(shutdown)
+                && clock.instant().isBefore(shutdown.start().plus(time));
+    }
+
     /** Sends a task its signal, unless it has had one, and returns whether its container still runs. */
     synchronized boolean signal(SwarmTask task) {
         if (!task.isRunning() || !isSlow(task)) {
@@ -51,7 +79,9 @@ public final class FakeShutdowns {
         return !isOver(byTask.computeIfAbsent(
                 keyOf(task),
                 _ -> new Shutdown(
-                        new SwarmTask(task.json().deepCopy()), clock.instant().plus(time))));
+                        new SwarmTask(task.json().deepCopy()),
+                        clock.instant(),
+                        clock.instant().plus(time))));
     }
 
     /** Returns the tasks that have had their time, for as long as {@link #forget} is not called for them. */
@@ -77,7 +107,7 @@ public final class FakeShutdowns {
     synchronized void kill(String host, List<SwarmTask> tasks) {
         tasks.stream().filter(this::isSlow).forEach(task -> {
             killed.add(new KilledTask(FakeTasks.serviceNameOf(task.json()), host));
-            byTask.put(keyOf(task), new Shutdown(task, Instant.MIN));
+            byTask.put(keyOf(task), new Shutdown(task, Instant.MIN, Instant.MIN));
         });
     }
 

@@ -42,7 +42,7 @@ public final class FakeSwarm {
         this.volumes = new FakeVolumes(store);
         this.logs = new FakeLogs(store);
         this.tasks = new FakeTasks(store, logs, engines, shutdowns, cluster::taskHistoryLimit);
-        this.orchestrator = new FakeOrchestrator(store, tasks);
+        this.orchestrator = new FakeOrchestrator(store, tasks, shutdowns);
         this.networks = new FakeNetworks(store, init);
         this.raft = new FakeRaft(store, engines);
         this.objects = new FakeObjects(key, store, raft, tasks, networks, logs);

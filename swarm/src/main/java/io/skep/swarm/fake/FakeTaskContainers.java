@@ -60,7 +60,8 @@ public final class FakeTaskContainers {
         }
     }
 
-    private List<SwarmTask> withContainers() {
+    /** Returns the tasks whose containers run, including those that are taking their time to stop. */
+    public List<SwarmTask> withContainers() {
         return shutdowns.withContainers(engine.member().nodeId(), running());
     }
 

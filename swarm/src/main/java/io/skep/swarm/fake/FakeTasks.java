@@ -157,6 +157,9 @@ final class FakeTasks {
             }
             default -> setStatus(task, outcome, "");
         }
+        if (isRunning(task)) {
+            shutdowns.noteStart(new SwarmTask(task));
+        }
         return hasEnded(task);
     }
 

@@ -1,16 +1,20 @@
 package io.skep.swarm.fake;
 
+import io.skep.swarm.engineapi.document.SwarmTask;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Rolls out the updates and rollbacks of a fake swarm's services. Nothing takes time, so an update ends in the round in
- * which it starts, unless a new task finds no node. Guarded by the lock of the {@link FakeSwarm}.
+ * which it starts, unless a new task finds no node or an old one is slow to stop. Guarded by the lock of the {@link FakeSwarm}.
  *
  * <p>Source: SwarmKit's manager/orchestrator/update/updater.go.
  */
@@ -27,10 +31,19 @@ final class FakeUpdates {
      */
     private static final String AWAITED = "Awaited";
 
+    /** Holds the ID of the old task that a new one waits for. */
+    private static final String PREDECESSOR = "Predecessor";
+
+    /** After this time the new task starts, whatever the grace period of the old one. */
+    private static final Duration OLD_TASK_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Set<String> delayedServices = new TreeSet<>();
+    private final FakeShutdowns shutdowns;
     private final FakeStore store;
     private final FakeTasks tasks;
 
-    FakeUpdates(FakeStore store, FakeTasks tasks) {
+    FakeUpdates(FakeStore store, FakeTasks tasks, FakeShutdowns shutdowns) {
+        this.shutdowns = shutdowns;
         this.store = store;
         this.tasks = tasks;
     }
@@ -116,6 +129,25 @@ final class FakeUpdates {
         return false;
     }
 
+    /** Returns whether a new task may not start yet. Its service is then among those of {@link #pollDelayed}. */
+    boolean waitsForPredecessor(JsonNode task) {
+        boolean waits = FakeTasks.isWanted(task)
+                && store.findById("tasks", task.path(PREDECESSOR).asString(""))
+                        .filter(old -> shutdowns.isStoppingForLessThan(new SwarmTask(old), OLD_TASK_TIMEOUT))
+                        .isPresent();
+        if (waits) {
+            delayedServices.add(FakeTasks.serviceOf(task));
+        }
+        return waits;
+    }
+
+    /** Returns the services in which the mere passing of time may start a task. */
+    List<String> pollDelayed() {
+        List<String> services = List.copyOf(delayedServices);
+        delayedServices.clear();
+        return services;
+    }
+
     /** The old tasks of a slot, and the new task that replaces them. */
     private record Replacement(List<ObjectNode> old, ObjectNode task) {}
 
@@ -137,6 +169,7 @@ final class FakeUpdates {
         task.put(AWAITED, service.path(FakeTasks.SPEC_VERSION).asInt(0));
         if (!startsFirst) {
             slot.forEach(old -> tasks.desire(old, "shutdown"));
+            task.put(PREDECESSOR, FakeStore.idOf(slot.getLast()));
         }
         tasks.place(task);
         return Optional.of(new Replacement(slot, task));
@@ -146,6 +179,10 @@ final class FakeUpdates {
     private boolean finish(JsonNode service, Replacement replacement, boolean startsFirst) {
         ObjectNode task = replacement.task();
         replacement.old().forEach(tasks::settle);
+        if (waitsForPredecessor(task)) {
+            tasks.desire(task, "ready");
+            return false;
+        }
         tasks.start(task);
         if (FakeTasks.awaitsNode(task) || FakeTasks.state(task).equals("starting")) {
             return false;

@@ -6,6 +6,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.rollout.ScheduledJob;
+import io.skep.swarm.service.writer.StoppedSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param startError why a task cannot start, such as {@code no suitable node (...)}, or an empty string
  * @param withoutNode whether it is a global service for which no node is eligible, so that it has not even a pending task
  * @param ranOnce whether it is not a job, but a command that has succeeded and needs no further task
+ * @param stopped whether skep has stopped it between its old and its new tasks
  * @param pullError which node cannot pull the image and what the registry has answered, or an empty string
  * @param runningImages the images of the running tasks, which differ from {@code image} during or after a failed update
  * @param awaitedNodes the only nodes that could run it, by ID, if none of them accepts tasks; otherwise empty
@@ -41,6 +43,7 @@ public record ServiceStatus(
         String startError,
         boolean withoutNode,
         boolean ranOnce,
+        boolean stopped,
         Optional<Schedule> schedule,
         String pullError,
         List<String> runningImages,
@@ -69,7 +72,7 @@ public record ServiceStatus(
 
     /** Returns whether it should be running, and has no running task. */
     public boolean isDown() {
-        return !isJob() && running == 0 && (desired > 0 || withoutNode);
+        return !isJob() && running == 0 && (desired > 0 || withoutNode || stopped);
     }
 
     /** Computes the status from all tasks of the service, including its history. */
@@ -105,6 +108,7 @@ public record ServiceStatus(
                         && desired == 0
                         && nodes.stream().noneMatch(Placement.of(service)::isEligible),
                 ranOnce,
+                StoppedSpec.isStopped(service),
                 ScheduledJob.of(service, tasks).map(job -> new Schedule(job, job.next(now), job.missed(now))),
                 pullError,
                 tasks.stream()

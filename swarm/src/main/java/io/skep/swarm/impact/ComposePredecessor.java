@@ -62,6 +62,6 @@ record ComposePredecessor(Address host, String container, String project, String
                 "  host = " + host.reference(),
                 "Set this in the stack's anonymous_volumes:",
                 "  " + HclLiterals.string(service + ":" + path) + " = " + HclLiterals.string(volume),
-                "Then run `docker compose down`, without -v.");
+                "Keep the container until a plan no longer names it here.");
     }
 }

@@ -5,6 +5,7 @@ import io.skep.plans.effect.TaskStop;
 import io.skep.swarm.manager.settings.SwarmSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SoleWriter;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,8 @@ record FateForecast(
             case PAUSE -> ServiceFate.PAUSED;
             case DETACH -> ServiceFate.DETACHED;
             case SCALE_DOWN -> after.hasLastingTasks() ? ServiceFate.SCALED_DOWN : ServiceFate.SCALED_TO_ZERO;
-            case RESTART -> ofRollingUpdate();
+            case RESTART ->
+                SoleWriter.stopsForUpdate(before, after) && !hasNoNode ? ServiceFate.STOPS_FIRST : ofRollingUpdate();
             case RELOCATE -> ofNewPlacement();
             case RESCHEDULE -> ofNodeOutage();
         };

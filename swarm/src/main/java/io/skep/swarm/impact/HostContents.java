@@ -11,15 +11,19 @@ import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmVolume;
+import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.NodeOutputs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -153,5 +157,29 @@ public record HostContents(
                 .filter(name -> !accountedFor.contains(name))
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * Returns the name of a running standalone container for each service whose task on a host writes to the same data.
+     *
+     * @param written the names of the volumes and the paths that each service writes to, by its name
+     */
+    public static SortedMap<String, String> writersBesideTasks(
+            ReadContext context, Address host, Map<String, List<String>> written)
+            throws RemoteException, InterruptedException {
+        List<ListedContainer> running = ListedContainer.listAll(HostEngines.reader(context, host)).stream()
+                .filter(ListedContainer::isRunning)
+                .toList();
+        List<ListedContainer> standalone = running.stream()
+                .filter(container -> container.isStandalone(context, host))
+                .toList();
+        SortedMap<String, String> writers = new TreeMap<>();
+        for (ListedContainer task : running) {
+            List<String> data = written.getOrDefault(task.serviceName(), List.of());
+            standalone.stream()
+                    .filter(container -> !Collections.disjoint(data, container.writableSources()))
+                    .forEach(container -> writers.putIfAbsent(task.serviceName(), container.name()));
+        }
+        return writers;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  * The containers, networks and ports that are in use on a host outside the swarm, for {@link
  * StandaloneCollisions}. Anything that cannot be read is left out, with a warning.
  *
- * @param containers the running standalone containers
+ * @param containers the standalone containers that run, or will once the engine restarts
  * @param predecessors the containers of Compose that have anonymous volumes, including stopped ones
  * @param networks the names of the local networks that the query asks for
  * @param ports what holds the ports that the query asks for
@@ -48,15 +48,16 @@ record HostUsage(
     }
 
     /**
-     * A running container that is no task.
+     * A container that is no task.
      *
      * @param written the names of the volumes and the paths of the bind mounts that it can write to
      */
-    record Standalone(String name, Set<String> written) {}
+    record Standalone(String name, Set<String> written, boolean isRunning) {}
 
     static HostUsage read(ReadContext context, Address host, Query query) throws InterruptedException {
         List<ListedContainer> listed = new ArrayList<>();
         List<String> networks = new ArrayList<>();
+        List<Standalone> containers = new ArrayList<>();
         try {
             if (query.containers() || !query.networks().isEmpty()) {
                 EngineReader engine = HostEngines.reader(context, host);
@@ -64,6 +65,14 @@ record HostUsage(
                     listed.addAll(ListedContainer.listAll(engine));
                 }
                 networks.addAll(readNetworks(engine, query.networks()));
+                for (ListedContainer container : listed) {
+                    Set<String> written = container.writableSources();
+                    if (!written.isEmpty()
+                            && container.isStandalone(context, host)
+                            && container.startsWithEngine(engine)) {
+                        containers.add(new Standalone(container.name(), written, /* isRunning= */ false));
+                    }
+                }
             }
         } catch (RemoteException e) {
             context.warnNow(
@@ -71,7 +80,6 @@ record HostUsage(
                     "the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
         }
 
-        List<Standalone> containers = new ArrayList<>();
         List<PortHolder> ports = new ArrayList<>();
         // A task on the host's network listens like any other program, and the plan may be about to
         // replace that task. So if the host has such a task, no listener is certain to block the
@@ -80,7 +88,7 @@ record HostUsage(
         for (ListedContainer container :
                 listed.stream().filter(ListedContainer::isRunning).toList()) {
             if (container.isStandalone(context, host)) {
-                containers.add(new Standalone(container.name(), container.writableSources()));
+                containers.add(new Standalone(container.name(), container.writableSources(), /* isRunning= */ true));
                 container.publishedPorts().stream()
                         .filter(query.ports()::contains)
                         .forEach(port -> ports.add(PortHolder.container(host, port, container.name())));
@@ -140,9 +148,12 @@ record HostUsage(
 
     /** Describes the containers that can write to a volume or a path, as in {@code container db on w1}. */
     List<String> writersOf(String source) {
+        // The engine lists a path without repeated or trailing slashes.
+        String cleaned = source.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
         return containers.stream()
-                .filter(container -> container.written().contains(source))
-                .map(container -> "container " + container.name() + " on " + host.label())
+                .filter(container -> container.written().contains(cleaned))
+                .map(container -> "container " + container.name() + " on " + host.label()
+                        + (container.isRunning() ? "" : " (stopped, but it restarts with the engine)"))
                 .toList();
     }
 }

@@ -47,6 +47,17 @@ record ListedContainer(JsonNode json) {
         return !NOT_RUNNING.contains(json.path("State").asString(""));
     }
 
+    /** Returns whether the container is stopped only until the engine next starts, which {@code restart: always} brings about. */
+    boolean startsWithEngine(EngineReader engine) throws RemoteException, InterruptedException {
+        return json.path("State").asString("").equals("exited")
+                && engine.find(ApiPath.to("/containers", id(), "json"))
+                        .filter(container -> container
+                                .at("/HostConfig/RestartPolicy/Name")
+                                .asString("")
+                                .equals("always"))
+                        .isPresent();
+    }
+
     boolean isTask() {
         return labels().has(SERVICE_LABEL);
     }

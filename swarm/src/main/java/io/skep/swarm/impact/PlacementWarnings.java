@@ -1,5 +1,6 @@
 package io.skep.swarm.impact;
 
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.core.model.order.StepGraph;
@@ -9,30 +10,28 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.network.NetworkSpec;
 import io.skep.swarm.network.NetworkType;
+import io.skep.swarm.service.AwaitedTasks;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.placement.DisposableData;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Warns if a plan may separate a service from its local data, or leave its tasks without a node. */
 public final class PlacementWarnings implements PlanCheck {
     private static final int MAX_NAMES = 5;
-
-    /** Lists the volumes that the services of a module fill again by themselves, separated by spaces. */
-    private static final String DISPOSABLE_LABEL = "skep.disposable-volumes";
 
     @Override
     public Map<Address, String> defers(StepGraph graph, PlanContext context) {
@@ -43,7 +42,7 @@ public final class PlacementWarnings implements PlanCheck {
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
         PlannedSwarm swarm = new PlannedSwarm(context);
-        Map<String, List<String>> disposable = disposableVolumesByModule(context);
+        DisposableData disposable = disposableData(context);
         // Whether the plan removes every node, and so ends the swarm.
         boolean dissolved =
                 swarm.nodes().stream().noneMatch(node -> node.after().isPresent());
@@ -60,7 +59,7 @@ public final class PlacementWarnings implements PlanCheck {
                 warnings.add(pinnedWarning(forecast, impact, service));
                 continue;
             }
-            dataWarning(forecast, impact, service, usersData(impact, disposable))
+            dataWarning(context, forecast, impact, service, usersData(impact, disposable))
                     .ifPresent(warnings::add);
             Optional<Diagnostic> unmet = forecast.unmetConstraints();
             if (unmet.isPresent()) {
@@ -73,7 +72,8 @@ public final class PlacementWarnings implements PlanCheck {
                                         + " needs more tasks than the nodes can run after this plan. Those tasks will not run.")
                         .withHint(
                                 "Compare its constraints, platforms, host-mode ports, reservations and max_per_node with the"
-                                        + " nodes' labels, roles, availability and size."));
+                                        + " nodes' labels, roles, availability and size.")
+                        .with(AwaitedTasks.REPLICAS));
             }
         }
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
@@ -111,7 +111,8 @@ public final class PlacementWarnings implements PlanCheck {
                         swarm.context().describe(address) + " is global, and only its platforms exclude "
                                 + names(excluded)
                                 + ". Swarm keeps a pending task there, for which each rolling update waits.")
-                .withHint("Set " + Platform.constraintFor(placement.platforms()) + "."));
+                .withHint("Set " + Platform.constraintFor(placement.platforms()) + ".")
+                .with(AwaitedTasks.ROLLOUT));
     }
 
     private static Diagnostic pinnedWarning(ServiceForecast forecast, ServiceImpact impact, String service) {
@@ -126,7 +127,8 @@ public final class PlacementWarnings implements PlanCheck {
                                 ? "Change its constraints."
                                 : "Change its constraint with `docker service update --constraint-rm ... --constraint-add ... "
                                         + impact.service().name() + "`.")
-                        + (volumes.isEmpty() ? "" : " Copy its data first."));
+                        + (volumes.isEmpty() ? "" : " Copy its data first."))
+                .withoutRefusal();
     }
 
     /**
@@ -151,44 +153,54 @@ public final class PlacementWarnings implements PlanCheck {
                         .withHint("Stop those services first, in an apply of its own, or use an overlay network."));
     }
 
-    private static Map<String, List<String>> disposableVolumesByModule(PlanContext context) {
-        Map<String, List<String>> volumes = new HashMap<>();
+    private static DisposableData disposableData(PlanContext context) {
+        Map<Address, ServiceSpec> services = new TreeMap<>();
         for (Address service : context.addresses(Kinds.SERVICE)) {
-            Entries spec = context.spec(service).orElseGet(() -> context.storedSpec(service));
-            Values.textOf(Values.entriesOf(spec, "labels"), DISPOSABLE_LABEL)
-                    .ifPresent(names -> volumes.computeIfAbsent(service.module(), _ -> new ArrayList<>())
-                            .addAll(List.of(names.split(" ", -1))));
+            services.put(service, ServiceSpec.of(context.spec(service).orElseGet(() -> context.storedSpec(service))));
         }
-        return volumes;
+        return new DisposableData(services);
     }
 
     /** Returns the local data at risk, without the disposable volumes. The impact still lists those. */
-    private static LocalVolumes usersData(ServiceImpact impact, Map<String, List<String>> disposableByModule) {
-        List<String> disposable =
-                disposableByModule.getOrDefault(impact.service().module(), List.of());
+    private static LocalVolumes usersData(ServiceImpact impact, DisposableData disposable) {
         return new LocalVolumes(impact.volumes().stream()
-                .filter(name -> !disposable.contains(name))
+                .filter(name -> !disposable.contains(impact.service(), name))
                 .toList());
     }
 
+    /**
+     * Only data that the service writes refuses a plan. The tasks of a service with several have always come and gone, and a global
+     * service is meant to leave a removed node, so those are refused only where a machine is deleted under them.
+     */
     private static Optional<Diagnostic> dataWarning(
-            ServiceForecast forecast, ServiceImpact impact, String service, LocalVolumes volumes) {
+            PlanContext context, ServiceForecast forecast, ServiceImpact impact, String service, LocalVolumes volumes) {
+        boolean isAtStake = forecast.writesTo(withoutReplaced(context, volumes)) && !forecast.hasLostHolder();
         if (!impact.destroyedHosts().isEmpty() && !volumes.isEmpty()) {
             List<Address> subjects = Stream.concat(Stream.of(impact.service()), impact.destroyedHosts().stream())
                     .toList();
             List<String> hosts =
                     impact.destroyedHosts().stream().map(Address::label).toList();
-            return Optional.of(ServiceWarnings.LOCAL_DATA_LOST
+            boolean scalesIn = forecast.isGlobal()
+                    && impact.destroyedHosts().stream().allMatch(host -> context.change(host) instanceof Change.Delete);
+            Diagnostic warning = ServiceWarnings.LOCAL_DATA_LOST
                     .about(
                             subjects,
                             "This plan removes or replaces " + Wording.list(hosts, MAX_NAMES) + ". " + service
                                     + " uses " + volumes + ", and loses whatever it has stored there.")
-                    .withHint("Back up that data before you apply."));
+                    .withHint("Keep the machine until you have copied that data off it."
+                            + (impact.managed()
+                                    ? " If the service can do without the data, list it in disposable_volumes."
+                                    : ""));
+            return Optional.of(isAtStake && !scalesIn ? warning : warning.withoutRefusal());
         } else if (impact.stranded().isEmpty()) {
             return Optional.empty();
         } else if (forecast.mayLeaveData(impact.effects()) && !volumes.isEmpty()) {
-            return Optional.of(withFittingHint(
-                    volumes.leftBehindWarning(service, cause(forecast, impact), impact.service()), forecast, impact));
+            Diagnostic warning = withFittingHint(
+                    context,
+                    volumes.leftBehindWarning(service, cause(forecast, impact), impact.service()),
+                    forecast,
+                    impact);
+            return Optional.of(isAtStake && forecast.hasOneTask() ? warning : warning.withoutRefusal());
         }
         if (forecast.unmounted().isEmpty()) {
             return Optional.empty();
@@ -205,20 +217,37 @@ public final class PlacementWarnings implements PlanCheck {
                 .about(
                         impact.service(),
                         service + " no longer mounts " + forecast.unmounted() + ". The data stays on its node, unused.")
-                .withHint("If the service still needs that data, keep the mount or copy the data first."));
+                .withHint("If the service still needs that data, keep the mount or copy the data first.")
+                // EmptyStarts refuses this where the service would miss the data.
+                .withoutRefusal());
+    }
+
+    /** With {@code -replace} for a volume, the user has chosen which of its copies to give up. */
+    private static List<String> withoutReplaced(PlanContext context, LocalVolumes volumes) {
+        List<String> names = new ArrayList<>(volumes.names());
+        LocalVolumeSpec.desired(context).forEach((address, volume) -> {
+            if (context.isReplacementRequested(address)) {
+                names.remove(volume.name());
+            }
+        });
+        return names;
     }
 
     /**
      * Replaces the warning's hint where it does not apply. The default hint assumes that skep
      * manages the service, and that the service's node answers and stays in the swarm.
      */
-    private static Diagnostic withFittingHint(Diagnostic warning, ServiceForecast forecast, ServiceImpact impact) {
+    private static Diagnostic withFittingHint(
+            PlanContext context, Diagnostic warning, ServiceForecast forecast, ServiceImpact impact) {
         if (!forecast.silentHolders().isEmpty()) {
             return warning.withHint("The data cannot be copied while there is no answer from "
                     + names(forecast.silentHolders()) + ". If the service cannot do without it, do not apply yet.");
         } else if (!forecast.releasedHolders().isEmpty()) {
             return warning.withHint(
                     "If the service has data on that server, copy it to the service's next node first.");
+        } else if (impact.managed() && forecast.hasOneTask() && context.isCommand()) {
+            return warning.withHint(
+                    "Run `skep apply` first. It ties the service to the node that has its data, and restarts nothing.");
         }
         return impact.managed()
                 ? warning

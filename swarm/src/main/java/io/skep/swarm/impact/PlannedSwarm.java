@@ -143,11 +143,31 @@ public final class PlannedSwarm {
         return services;
     }
 
-    /** Returns the files in anonymous volumes whose tasks the plan may end. */
-    public List<TaskFiles> erasedFiles() {
+    /** Returns the files in anonymous volumes that services with a single task would lose. */
+    public List<TaskFiles> erasedFilesOfSingleTasks() {
         return services().stream()
-                .flatMap(service -> service.erasedFiles().stream())
+                .map(ServiceForecast::tasks)
+                .filter(TaskFilesForecast.Tasks::isSingle)
+                .flatMap(tasks -> tasks.erasedFiles().stream())
                 .toList();
+    }
+
+    /** Returns the services that stay in the topology, and whose only task the plan may end on a host. */
+    public List<Address> singleTasksEndedOn(Address host) {
+        return services().stream()
+                .flatMap(service -> service.tasks().ifSingleEndsOn(host).stream())
+                .toList();
+    }
+
+    /** Returns the ID of the node on which a service's task must be held, because it could still move away from its data. */
+    public Optional<String> nodeToHold(Address service) {
+        Optional<SwarmService> document = survey.stream()
+                .flatMap(read -> read.services().stream())
+                .filter(found -> found.name().equals(ObjectNames.dockerName(service)))
+                .findFirst();
+        return forecast(service, /* managed= */ true, context.valuesBefore(service), context.change(service), document)
+                .nodeToHold()
+                .map(PlannedNode::id);
     }
 
     private ServiceForecast forecast(

@@ -6,13 +6,10 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.ServiceUpdate;
-import io.skep.swarm.service.mount.ImageVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
-import io.skep.swarm.service.mount.TaskFiles;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
@@ -96,7 +93,7 @@ final class ServiceForecast {
         // Find the data that is tied to a node: the local mounts, except declared volumes and file
         // server shares.
         List<String> mounted = LocalVolumes.of(before).names().stream()
-                .filter(name -> !staysWithDeclaredVolume(name))
+                .filter(name -> !isTiedInPlace() && !staysWithDeclaredVolume(name))
                 .toList();
         SharedMounts shares =
                 mounted.isEmpty() ? new SharedMounts(swarm.context(), List.of()) : SharedMounts.of(swarm.context());
@@ -118,7 +115,7 @@ final class ServiceForecast {
                 .toList();
         Set<String> stranded = new LinkedHashSet<>(mayLeaveData(effects) ? volumes.names() : List.of());
         stranded.addAll(unmounted().names());
-        erasedFiles().forEach(files -> stranded.add(ServiceImpact.ANONYMOUS + files.path()));
+        tasks().erasedFiles().forEach(files -> stranded.add(ServiceImpact.ANONYMOUS + files.path()));
         List<Address> destroyedHosts = Stream.concat(lostNodes, mounted.stream().flatMap(shares::lostServers))
                 .distinct()
                 .toList();
@@ -152,29 +149,20 @@ final class ServiceForecast {
     }
 
     private int rollouts() {
-        boolean isUpdated = swarm.context().effects().on(update.address(), Effect.StopsTasks.class).stream()
-                .anyMatch(stop -> stop.cause() == TaskStop.RESTART);
-        return Math.max(1, (isUpdated ? 1 : 0) + usedObjects.replacedNetworks().size());
+        long updates = swarm.context().effects().on(update.address(), Effect.StopsTasks.class).stream()
+                .filter(stop -> stop.cause() == TaskStop.RESTART)
+                .count();
+        return Math.max(1, (int) updates + usedObjects.replacedNetworks().size());
     }
 
-    /** Returns the files in anonymous volumes that would be erased, because the plan may end their tasks. */
-    List<TaskFiles> erasedFiles() {
-        String name = ObjectNames.dockerName(update.address());
-        return ImageVolumes.writtenBefore(swarm.context()).stream()
-                .filter(files -> files.service().equals(name) && !files.isKeptBy(after) && mayEndTaskOn(files.host()))
-                .toList();
-    }
-
-    private boolean mayEndTaskOn(Address host) {
+    TaskFilesForecast.Tasks tasks() {
         List<TaskStop> effects = effects();
-        // A drain may start extra tasks first. The swarm then chooses the ones that end, on any node.
-        boolean mayEndAfterSurge =
-                effects.contains(TaskStop.RESCHEDULE) && before.knownReplicas().orElse(0L) > 1;
-        return TaskFilesForecast.endsTaskOn(host, effects, swarm.context().effects())
-                || mayEndAfterSurge
-                || Stream.of(interrupted(), evicting(), replacedOn(effects))
-                        .flatMap(List::stream)
-                        .anyMatch(node -> node.address().host().equals(host));
+        return new TaskFilesForecast.Tasks(
+                swarm.context(),
+                update,
+                effects,
+                () -> hosts.stream().filter(node -> managed && (hasTask(node) || taskNodes.isEmpty())),
+                () -> Stream.of(interrupted(), evicting(), replacedOn(effects)).flatMap(List::stream));
     }
 
     private List<TaskStop> effects() {
@@ -187,6 +175,10 @@ final class ServiceForecast {
         }
         if (update.before().isEmpty() || effects.contains(TaskStop.REMOVE) || effects.contains(TaskStop.REPLACE)) {
             return effects;
+        }
+        if (!LocalVolumes.of(before).isEmpty() && isTiedInPlace()) {
+            // The new constraint names the node that the task is on.
+            effects.remove(TaskStop.RELOCATE);
         }
         if (!usedObjects.replacedNetworks().isEmpty()) {
             effects.add(TaskStop.RESTART);
@@ -285,22 +277,81 @@ final class ServiceForecast {
                 : Optional.empty();
     }
 
-    /**
-     * Returns whether the plan ties the service to a declared volume on the very node where its tasks already run. Its
-     * data is then safe.
-     */
-    private boolean staysWithDeclaredVolume(String name) {
-        if (!after.constraints().contains(LocalVolumeSpec.constraint(name))) {
-            return false;
-        }
+    /** Returns the node of a single task that could move away from data that it writes, if the run is meant to keep it there. */
+    Optional<PlannedNode> nodeToHold() {
+        List<PlannedNode> found = taskHolders();
+        SharedMounts shares = SharedMounts.of(swarm.context());
+        boolean isHeld = managed
+                && hasOneTask()
+                && found.size() == 1
+                && holders.size() > 1
+                && !found.getFirst().hostDestroyed()
+                && LocalVolumes.of(before).names().stream()
+                        .anyMatch(name -> LocalVolumes.isWritten(before, name) && !shares.covers(name, holders))
+                && (swarm.context().isCommand()
+                        || (update.deploys() && receivers(placementAfter).equals(found)));
+        return isHeld ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /** Returns whether the service's task stays on the node that it is on, whatever else happens. A command holds only what it restarts. */
+    private boolean isTiedInPlace() {
         PlanContext context = swarm.context();
-        List<Address> nodesWithTasks =
-                holders.stream().filter(this::hasTask).map(PlannedNode::address).toList();
-        return context.addresses(Kinds.VOLUME).stream()
-                .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
-                .filter(volume -> volume.name().equals(name) && volume.status() == LocalVolumeSpec.Status.ACTIVE)
-                .anyMatch(volume ->
-                        nodesWithTasks.equals(List.of(volume.hostAddress().node())));
+        List<PlannedNode> found = taskHolders();
+        if (context.isCommand()) {
+            return context.effects().on(update.address(), Effect.StopsTasks.class).stream()
+                            .anyMatch(stop -> stop.cause() == TaskStop.RESTART)
+                    && nodeToHold().isPresent();
+        }
+        return update.deploys()
+                && found.size() == 1
+                && receivers(placementAfter).equals(found)
+                && (nodeToHold().isPresent()
+                        || (!swarm.isInterrupted(found.getFirst()) && evicting().isEmpty()));
+    }
+
+    /** Returns whether the plan ties the service to a volume whose data its tasks already use. */
+    private boolean staysWithDeclaredVolume(String name) {
+        return taskNodes.isPresent()
+                && after.constraints().contains(LocalVolumeSpec.constraint(name))
+                && usedObjects.holderOf(name).stream()
+                        .anyMatch(host -> taskHolders().stream().allMatch(node -> handsOn(node, host)));
+    }
+
+    /** A host that leaves hands its volumes on first, and the move adds the constraint. */
+    private boolean handsOn(PlannedNode node, Address holder) {
+        return node.address().equals(holder.node())
+                && (!swarm.isInterrupted(node)
+                        || node.hostDestroyed()
+                        || node.after().isEmpty());
+    }
+
+    private List<PlannedNode> taskHolders() {
+        return holders.stream().filter(this::hasTask).toList();
+    }
+
+    /** Returns whether the service writes to one of these sources. */
+    boolean writesTo(List<String> sources) {
+        return sources.stream().anyMatch(source -> LocalVolumes.isWritten(before, source));
+    }
+
+    /** Returns whether the service has one lasting task, which then has all of its data. */
+    boolean hasOneTask() {
+        return LocalVolumes.hasOneTask(before) && !before.mode().isJob();
+    }
+
+    boolean isGlobal() {
+        return before.mode().isGlobal();
+    }
+
+    /** Returns whether the user has given up the host that seems to have the service's data, or that host is gone. A command may be the repair for a silent one. */
+    boolean hasLostHolder() {
+        List<PlannedNode> found = taskHolders();
+        return (found.isEmpty() ? holders : found)
+                .stream()
+                        .map(node -> swarm.context().reachability(node.address().host()))
+                        .anyMatch(host -> host.isLost()
+                                || host instanceof Reachability.Absent
+                                || (swarm.context().isCommand() && host.isSilent()));
     }
 
     /** Returns the local data that the service no longer mounts after the apply. */

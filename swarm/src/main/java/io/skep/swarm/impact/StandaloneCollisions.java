@@ -19,6 +19,7 @@ import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SoleWriter;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +37,8 @@ import java.util.stream.Collectors;
  * <p>For example, a Compose project moves into the swarm while its containers still run. The new database service would
  * write to the same volume as the old container, and the new web service would publish the same port.
  *
- * <p>Sharing can be intended, so these are warnings. The plan is refused only if a port leaves a service's tasks no
- * node to start on.
+ * <p>Sharing can be intended, so the user can accept these hazards. It is an error only if a port leaves a service's
+ * tasks no node to start on.
  */
 public final class StandaloneCollisions implements PlanCheck {
     /** Reads what the hosts use outside the swarm, if the plan begins to use something. */
@@ -45,10 +46,34 @@ public final class StandaloneCollisions implements PlanCheck {
 
     private static final int MAX_NAMES = 5;
 
-    private record UsageSurvey(List<HostUsage> hosts) {}
+    private static final String STOP = "with `docker update --restart=no NAME` and `docker stop NAME`";
+    private static final String KEEP = " Remove no container yet: only it shows whose files an anonymous volume has.";
 
-    /** The local data that a service begins to write to, and the ports that it begins to publish. */
-    private record NewUse(Address service, ServiceSpec spec, List<String> written, List<ServiceSpec.Port> ports) {
+    private record UsageSurvey(List<HostUsage> hosts) {
+        /**
+         * Returns whether a container of Compose has an anonymous volume that no service mounts. Advice to remove containers would then
+         * also remove what {@link ComposePredecessor} goes by, and the next plan would start the service empty.
+         */
+        boolean hasUnclaimedVolumes(PlanContext context) {
+            Set<String> mounted = context.desiredAddresses(Kinds.SERVICE).stream()
+                    .flatMap(service -> context.spec(service).stream())
+                    .flatMap(spec -> ServiceSpec.of(spec).mounts().stream())
+                    .flatMap(mount -> mount.source().known().stream())
+                    .collect(Collectors.toSet());
+            return hosts.stream()
+                    .flatMap(host -> host.predecessors().stream())
+                    .anyMatch(container ->
+                            !mounted.containsAll(container.volumes().values()));
+        }
+    }
+
+    /**
+     * The local data that a service begins to write to, or may write to on other nodes, and the ports that it begins to publish.
+     *
+     * @param former the service as it runs before the plan
+     */
+    private record NewUse(
+            Address service, ServiceSpec former, ServiceSpec spec, List<String> written, List<ServiceSpec.Port> ports) {
         static Optional<NewUse> of(Change change) {
             if (!change.address().is(Kinds.SERVICE)) {
                 return Optional.empty();
@@ -60,23 +85,18 @@ public final class StandaloneCollisions implements PlanCheck {
         private static Optional<NewUse> between(Address service, Entries before, Entries after) {
             Entries former = whileRunning(before);
             ServiceSpec spec = ServiceSpec.of(whileRunning(after));
-            List<String> newSources =
-                    LocalVolumes.unmountedBy(spec, ServiceSpec.of(former)).names();
-            List<String> written =
-                    newSources.stream().filter(source -> writesTo(spec, source)).toList();
+            ServiceSpec running = ServiceSpec.of(former);
+            boolean mayMove = !spec.constraints().containsAll(running.constraints());
+            List<String> written = SoleWriter.written(spec).stream()
+                    .filter(source -> mayMove || !SoleWriter.written(running).contains(source))
+                    .toList();
             List<ServiceSpec.Port> ports = ServiceSpec.plainPorts(whileRunning(after)).stream()
                     .filter(port -> port.published().known().orElse(0L) > 0)
                     .filter(Predicate.not(ServiceSpec.plainPorts(former)::contains))
                     .toList();
             return written.isEmpty() && ports.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new NewUse(service, spec, written, ports));
-        }
-
-        private static boolean writesTo(ServiceSpec spec, String source) {
-            return spec.mounts().stream()
-                    .anyMatch(mount ->
-                            mount.source().is(source) && !mount.readOnly().is(true));
+                    : Optional.of(new NewUse(service, running, spec, written, ports));
         }
 
         /** A service that is scaled to 0 uses nothing. */
@@ -165,12 +185,16 @@ public final class StandaloneCollisions implements PlanCheck {
         List<HostUsage> taskHosts = onNodes(swarm, found, node -> node.mayReceive(placement));
         List<Diagnostic> warnings = new ArrayList<>();
         for (String source : use.written()) {
-            List<String> writers = taskHosts.stream()
+            boolean isWritten = SoleWriter.written(use.former()).contains(source);
+            Placement former = swarm.placementOf(use.former());
+            List<String> writers = onNodes(
+                            swarm, found, node -> node.mayReceive(placement) && !(isWritten && node.mayReceive(former)))
+                    .stream()
                     .flatMap(host -> host.writersOf(source).stream())
                     .sorted()
                     .toList();
             if (!writers.isEmpty()) {
-                warnings.add(sharedData(swarm.context(), use.service(), source, writers));
+                warnings.add(sharedData(swarm.context(), found, use.service(), source, writers));
             }
         }
         for (ServiceSpec.Port port : use.ports()) {
@@ -197,14 +221,18 @@ public final class StandaloneCollisions implements PlanCheck {
                 .toList();
     }
 
-    private static Diagnostic sharedData(PlanContext context, Address service, String source, List<String> writers) {
+    private static Diagnostic sharedData(
+            PlanContext context, UsageSurvey found, Address service, String source, List<String> writers) {
         String detail =
                 context.describe(service) + " will write to " + new LocalVolumes(List.of(source)) + ", and so does "
                         + Wording.list(writers, MAX_NAMES) + ". Two database servers on one directory corrupt it.";
         return StackWarnings.CONTAINER_SHARES_DATA
                 .about(service, detail)
-                .withHint("Unless they are made to share it, remove the container before you apply, with"
-                        + " `docker compose down` or `docker rm -f`. Both keep a named volume, unless given -v.");
+                .withHint(
+                        found.hasUnclaimedVolumes(context)
+                                ? "Stop the container on its host, " + STOP + "." + KEEP
+                                : "Remove the container on its host, with `docker compose down`, or with `docker stop` and"
+                                        + " `docker rm`. They keep its volumes, unless given -v.");
     }
 
     private static Diagnostic portConflict(
@@ -217,8 +245,7 @@ public final class StandaloneCollisions implements PlanCheck {
         boolean onlyContainers =
                 holders.stream().allMatch(holder -> holder.program().isEmpty());
         String remedy = onlyContainers
-                ? "Free the port before you apply, or publish another one. `docker rm -f` removes a container."
-                        + " If the plan warns of its anonymous volumes, take them over first."
+                ? "Stop the container before you apply, " + STOP + ", or publish another port."
                 : "Stop the program before you apply, with `systemctl disable --now UNIT` or a unit block with running = false"
                         + " and enabled = false that the service depends_on. If you still need it, move it or the service to another port or host.";
         if (port.isHostMode() && blockEveryNode(swarm, use, holders)) {
@@ -228,7 +255,10 @@ public final class StandaloneCollisions implements PlanCheck {
         WarningType type = onlyContainers ? StackWarnings.CONTAINER_USES_PORT : StackWarnings.PROGRAM_USES_PORT;
         String consequence =
                 port.isHostMode() ? "A task cannot start there." : "Only one of them gets the traffic there.";
-        return type.about(use.service(), conflict + consequence).withHint(remedy);
+        Diagnostic warning = type.about(use.service(), conflict + consequence).withHint(remedy);
+        boolean isCertain =
+                holders.stream().anyMatch(holder -> holder.blocksTasks() && !holder.mayBeStoppedBy(swarm.context()));
+        return isCertain ? warning : warning.withoutRefusal();
     }
 
     private static boolean blockEveryNode(PlannedSwarm swarm, NewUse use, List<PortHolder> holders) {
@@ -251,13 +281,20 @@ public final class StandaloneCollisions implements PlanCheck {
         if (hosts.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(StackWarnings.LOCAL_NETWORK_NAME
+        Diagnostic warning = StackWarnings.LOCAL_NETWORK_NAME
                 .about(
                         network,
                         swarm.context().describe(network) + " has the name of a local network on "
                                 + Wording.list(hosts, MAX_NAMES) + ". Tasks on the new network cannot start there.")
-                .withHint("Remove the local one before you apply, with `docker compose down` or `docker network rm "
-                        + name + "`, or choose another name."));
+                .withHint(
+                        found.hasUnclaimedVolumes(swarm.context())
+                                ? "Stop its containers, " + STOP + ", and run `docker network rm " + name
+                                        + "`. Or choose another name." + KEEP
+                                : "Remove the local one before you apply, with `docker compose down` or `docker network rm "
+                                        + name + "`, or choose another name.");
+        long nodes =
+                swarm.nodes().stream().filter(node -> node.after().isPresent()).count();
+        return Optional.of(hosts.size() == nodes ? warning : warning.withoutRefusal());
     }
 
     /** Returns what is on the hosts that are nodes after the plan, keep their machines and pass a test. */

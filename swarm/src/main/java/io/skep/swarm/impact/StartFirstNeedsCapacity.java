@@ -81,7 +81,7 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
                 : capacities.contains(placement.maxPerNode())
                         ? "max_per_node is " + placement.maxPerNode()
                         : "its reservations fill them";
-        return Optional.of(ServiceWarnings.START_FIRST_BLOCKED
+        Diagnostic warning = ServiceWarnings.START_FIRST_BLOCKED
                 .about(
                         update.address(),
                         context.describe(update.address()) + " needs " + tasks + " tasks on " + capacities.size()
@@ -90,6 +90,8 @@ public final class StartFirstNeedsCapacity implements PlanCheck {
                                         ? ""
                                         : "An unfinished update has left " + Wording.count(surplus, "more task") + ". ")
                                 + "Its start-first update cannot start a new task before an old one stops.")
-                .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node.")));
+                .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node."));
+        // An update that is stuck already must not hold up the rest of the plan, and neither its own repair.
+        return Optional.of(unfinished.isEmpty() ? warning : warning.withoutRefusal());
     }
 }

@@ -8,6 +8,7 @@ import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.OwnerLabels;
+import io.skep.swarm.service.AwaitedTasks;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.Placement;
@@ -44,7 +45,8 @@ record UnmetConstraints(PlannedSwarm swarm) {
         String cause = unmet.map(this::explain).orElse("no node meets all of its constraints");
         return Optional.of(ServiceWarnings.NO_SUITABLE_NODE
                 .about(address, swarm.context().describe(address) + " can run nowhere: " + cause + ".")
-                .withHint(unmet.map(UnmetConstraints::advice).orElse(HINT)));
+                .withHint(unmet.map(UnmetConstraints::advice).orElse(HINT))
+                .with(AwaitedTasks.REPLICAS));
     }
 
     /** The user may not have written the constraint, because a stack's {@code adapt} block adds some. */

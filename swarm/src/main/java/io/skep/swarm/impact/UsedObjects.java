@@ -12,6 +12,7 @@ import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.VolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -53,6 +54,16 @@ record UsedObjects(PlanContext context, ServiceUpdate update, ServiceSpec before
                         .flatMap(volume -> LocalVolumeSpec.before(context, volume).stream())
                         .anyMatch(volume -> mounted.contains(volume.name())
                                 && volume.status() != LocalVolumeSpec.Status.UNDECLARED);
+    }
+
+    /** Returns the host that has the data of a volume of the topology before the plan, or that gets a new one. */
+    Optional<Address> holderOf(String name) {
+        return LocalVolumeSpec.desired(context).entrySet().stream()
+                .filter(volume -> volume.getValue().name().equals(name))
+                .map(volume -> LocalVolumeSpec.before(context, volume.getKey())
+                        .orElse(volume.getValue())
+                        .hostAddress())
+                .findFirst();
     }
 
     boolean losesClusterVolume() {

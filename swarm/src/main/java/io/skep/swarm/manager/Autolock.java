@@ -28,7 +28,8 @@ public final class Autolock {
 
     /** What the user does about locked managers that no other manager can unlock. */
     public static final List<NextStep> UNLOCK_STEPS = List.of(
-            NextStep.manual("Set " + KEY_VARIABLE + " to the key that `docker swarm unlock-key` printed."),
+            NextStep.manual(
+                    "Set " + KEY_VARIABLE + " to the unlock key, unless skep has the current one in .skep/keys."),
             NextStep.skep("swarm", "unlock"));
 
     private Autolock() {}

@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -97,7 +98,8 @@ public final class NetworkValidator implements Consumer<EvaluatedBlock> {
                                             + spec.driver().get()
                                             + " network.")
                             .at(block.range())
-                            .withHint("Move the settings to a config_network block, and name it in config_from."));
+                            .withHint("Move the settings to a config_network block, and name it in config_from.")
+                            .with(Trigger.CREATION));
         }
     }
 

@@ -283,7 +283,9 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return dependency.is(NodeImagesType.KIND) ? Coupling.SURVIVES : Coupling.REPLACED;
+        return dependency.is(NodeImagesType.KIND) || dependency.is(Kinds.WIREGUARD)
+                ? Coupling.SURVIVES
+                : Coupling.REPLACED;
     }
 
     @Override

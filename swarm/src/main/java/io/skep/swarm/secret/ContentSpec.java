@@ -47,6 +47,8 @@ record ContentSpec(
     /** The name of the field that marks an imported secret whose content skep does not have. */
     static final String UNKNOWN = "unknown";
 
+    private static final List<String> CONTENT = List.of("value", "base64", "template", "driver");
+
     private static final Type TEXT = new Type.Text();
 
     private static final Schema CONFIG = Schema.of(
@@ -129,9 +131,13 @@ record ContentSpec(
      * the state also stores.
      */
     static String objectName(Address address, Entries spec, String lineage) {
+        return namePrefix(address) + digest(spec, lineage).substring(0, DIGEST_LENGTH);
+    }
+
+    /** Returns what the names of all versions start with. */
+    static String namePrefix(Address address) {
         String name = ObjectNames.dockerName(address);
-        return name.substring(0, Math.min(MAX_PREFIX_LENGTH, name.length())) + "-"
-                + digest(spec, lineage).substring(0, DIGEST_LENGTH);
+        return name.substring(0, Math.min(MAX_PREFIX_LENGTH, name.length())) + "-";
     }
 
     /**
@@ -139,7 +145,11 @@ record ContentSpec(
      * digest.
      */
     static boolean hasSameContent(Entries first, Entries second, String lineage) {
-        return digest(first, lineage).equals(digest(second, lineage));
+        SecretDigest digests = new SecretDigest(lineage);
+        // Digests are slow, so they are compared only where the values themselves are not equal.
+        return CONTENT.stream()
+                .allMatch(name -> first.get(name).equals(second.get(name))
+                        || digests.of(first.get(name)).equals(digests.of(second.get(name))));
     }
 
     /** Returns whether no field of the spec is known only after apply. The field {@link #UNKNOWN} plays no part in this. */
@@ -149,7 +159,7 @@ record ContentSpec(
 
     private static String digest(Entries spec, String lineage) {
         SecretDigest digests = new SecretDigest(lineage);
-        return Sha256.hex(Stream.of("value", "base64", "template", "driver")
+        return Sha256.hex(CONTENT.stream()
                 .map(spec::get)
                 .map(digests::of)
                 .collect(Collectors.joining("\n"))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.diff.UnsetVariables;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Importing;
@@ -11,12 +12,14 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
@@ -71,11 +74,21 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
     protected Optional<SwarmContent> find(EngineReader manager, ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Optional<String> name = ObjectOutputs.of(target.outputs()).name();
-        if (name.isEmpty() && ContentSpec.isKnown(target.spec())) {
+        String prefix = ContentSpec.namePrefix(target.address());
+        if (name.isEmpty()
+                && ContentSpec.isKnown(target.spec())
+                && list(manager).stream().anyMatch(object -> object.name().startsWith(prefix))) {
             name = Optional.of(ContentSpec.objectName(
                     target.address(), target.spec(), context.ownership().lineage()));
         }
-        return name.isEmpty() ? Optional.empty() : SwarmContent.named(manager, contentKind, name.get());
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        // A lookup, because listing all objects for each of them grows quadratically. The engine also matches IDs.
+        String wanted = name.get();
+        return manager.find(contentKind.objectPath(wanted))
+                .map(SwarmContent::new)
+                .filter(found -> found.name().equals(wanted));
     }
 
     /**
@@ -113,7 +126,10 @@ public final class ContentType extends SwarmObjectType<SwarmContent> implements 
                 .filter(desired ->
                         ContentSpec.isKnown(desired) && ContentSpec.hasSameContent(desired, target.spec(), lineage))
                 .orElseGet(() -> FileEdits.recall(target.spec(), object, new SecretDigest(lineage)));
-        return content.with("labels", OwnerLabels.userLabels(object.labels()));
+        // A saved plan lacks the first of these notes, and would otherwise seem stale.
+        return content.with(UnsetVariables.ATTRIBUTE, Value.NOTHING)
+                .with(ResourceState.OUTSIDE_VALUES, Value.NOTHING)
+                .with("labels", OwnerLabels.userLabels(object.labels()));
     }
 
     @Override

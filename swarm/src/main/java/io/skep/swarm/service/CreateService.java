@@ -13,11 +13,13 @@ import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.database.DatabaseGuard;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -60,8 +62,10 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         ServiceRequestOptions options =
                 ServiceRequestOptions.of(manager, context, address, desired, /* currentImage= */ "");
+        DatabaseGuard.check(context, manager, address, ServiceSpec.of(options.spec()), existing, options.auth());
         ObjectNode document =
                 ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership());
+        WriterUpdate.awaitOtherWriters(context, WriterUpdate.withSpec(document), /* held= */ List.of());
         return ObjectOutputs.toStored(SwarmService.ID, manager.createService(document, options.auth()), name);
     }
 }

@@ -15,6 +15,7 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.TaskSpread;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ForcedUpdates;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 
 /**
@@ -75,7 +76,7 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
     }
 
     private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
-        String id = readService(context).id();
-        Managers.execute(context, manager -> manager.updateService(id, ForcedUpdates::force));
+        SwarmService service = readService(context);
+        Managers.execute(context, manager -> new WriterUpdate(context, manager, service).send(ForcedUpdates::force));
     }
 }

@@ -21,6 +21,8 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.task.ServiceLookup;
+import io.skep.swarm.service.writer.StoppedSpec;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,11 +75,14 @@ public record RestartService(Address address, Entries spec) implements ObjectSte
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         SwarmService service = Managers.execute(context, manager -> SwarmService.require(manager, dockerName()));
         ConvergeService converge = new ConvergeService(address, spec);
-        if (service.isUpdateInProgress()) {
+        if (service.isUpdateInProgress() && !StoppedSpec.isStopped(service)) {
             // Another update would replace the spec that this one rolls back to if it fails.
             converge.await(context);
         }
-        Managers.execute(context, manager -> manager.updateService(service.id(), ForcedUpdates::force));
+        Managers.execute(
+                context,
+                manager -> new WriterUpdate(context, manager, SwarmService.require(manager, dockerName()))
+                        .send(ForcedUpdates::force));
         converge.await(context);
         return Entries.NONE;
     }

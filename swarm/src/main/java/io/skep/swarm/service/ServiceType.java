@@ -22,6 +22,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.JobLabels;
 import io.skep.plans.schedule.Ping;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -36,6 +37,7 @@ import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.image.build.PruneImages;
 import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
+import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.PlannedRelease;
@@ -50,6 +52,8 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SoleWriter;
+import io.skep.swarm.service.writer.StoppedSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -57,6 +61,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The resource type {@code service}: a set of tasks that the swarm keeps running. */
@@ -66,8 +71,17 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     /** An observed value that only a failed job has. It becomes a difference, so the next apply runs the job again. */
     private static final String LAST_RUN = "last_run";
 
+    private final BiFunction<Address, PlanContext, List<Step>> keepFiles;
+
+    /** Creates a type that leaves anonymous volumes to their fate. */
     public ServiceType() {
+        this((_, _) -> List.of());
+    }
+
+    /** Creates a type with a function that plans the steps that keep a task's files. */
+    public ServiceType(BiFunction<Address, PlanContext, List<Step>> keepFiles) {
         super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
+        this.keepFiles = keepFiles;
     }
 
     /** Returns the block type for {@code service "name" { ... }}. */
@@ -147,7 +161,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
             throws RemoteException, InterruptedException {
         ServiceSpec spec = ServiceSpec.of(target.spec());
         Entries document = ServiceDocument.read(
-                service.json(),
+                StoppedSpec.asStarted(service).json(),
                 target.spec(),
                 Networks.referencesById(
                         manager,
@@ -158,7 +172,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         Entries values = ForcedUpdates.withOwedRestart(document, target)
                 .with(
                         ServiceSchema.ROLLED_BACK,
-                        ReleaseMark.of(target.outputs()).rolledBack() ? Values.bool(true) : Value.NOTHING);
+                        ReleaseMark.of(target.outputs()).rolledBack() ? Values.bool(true) : Value.NOTHING)
+                .with(ServiceSchema.STOPPED, StoppedSpec.isStopped(service) ? Values.bool(true) : Value.NOTHING);
         // Reporting a failure makes the next apply run the job again. That would be a surprise for an imported job,
         // which failed under another tool, and for a scheduled job, so their failures are not reported.
         boolean failed = !ObjectOutputs.of(target.outputs()).imported()
@@ -177,15 +192,33 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 && ServiceSpec.of(observed).isInStack()) {
             revised.clear();
         }
+        // An update would run the job again. It gets the constraint of its volume with the next change that does.
+        if (ServiceSpec.of(observed).mode().isJob()
+                && !isScheduled(observed)
+                && revised.stream().allMatch(ServiceType::onlyAddsGates)) {
+            revised.clear();
+        }
         if (observed.get(LAST_RUN) instanceof Value.Text result) {
             revised.add(new Difference(LAST_RUN, result, Values.text("complete"), /* forcesReplacement= */ false));
         }
         // The update that follows a rollback ends it, even if the topology has returned to the same release.
-        if (observed.get(ServiceSchema.ROLLED_BACK) instanceof Value.Bool rolledBack) {
-            revised.add(new Difference(
-                    ServiceSchema.ROLLED_BACK, rolledBack, Values.bool(false), /* forcesReplacement= */ false));
+        // Any update also starts a service that was left stopped.
+        for (String condition : List.of(ServiceSchema.ROLLED_BACK, ServiceSchema.STOPPED)) {
+            if (observed.get(condition) instanceof Value.Bool holds) {
+                revised.add(new Difference(condition, holds, Values.bool(false), /* forcesReplacement= */ false));
+            }
         }
         return revised;
+    }
+
+    private static boolean onlyAddsGates(Difference difference) {
+        List<String> before = OpaqueValues.texts(difference.before()).toList();
+        List<String> after = OpaqueValues.texts(difference.after()).toList();
+        return difference.path().equals("constraints")
+                && !OpaqueValues.containsUnknown(difference.after())
+                && !OpaqueValues.containsSecret(difference.after())
+                && after.containsAll(before)
+                && after.stream().allMatch(added -> before.contains(added) || LocalVolumeSpec.isGateConstraint(added));
     }
 
     @Override
@@ -196,7 +229,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     @Override
     public Entries valuesForDrift(Entries observed, Entries storedSpec, Map<Address, Entries> deposed) {
         ServiceSpec spec = ServiceSpec.of(storedSpec);
-        Entries values = ServiceReferences.withOldContentsAsCurrent(observed, spec, deposed);
+        Entries values = ServiceReferences.withOldContentsAsCurrent(
+                KeptVolumes.withoutNewlyKept(observed, storedSpec), spec, deposed);
         // While a network is being replaced, the service may be on the old one, the new one or both.
         boolean movesNetwork =
                 deposed.keySet().stream().map(Address::withoutDeposedSuffix).anyMatch(spec.networks()::contains);
@@ -258,6 +292,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     }
 
     @Override
+    public List<Step> stepsAhead(Address address, PlanContext context) {
+        return keepFiles.apply(address, context);
+    }
+
+    @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         Step step = new CreateService(create.address(), IgnoredFields.forCreate(create, context));
         return isScheduled(create.after())
@@ -284,7 +323,10 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         }
         Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
         steps.add(new UpdateService(
-                address, spec, RemovedFields.of(update.differences()), PlannedRelease.plan(update, context)));
+                address,
+                ServiceUpdate.markIfKeepsTasks(spec, update, context),
+                RemovedFields.of(update.differences()),
+                PlannedRelease.plan(update, context)));
         if (!isScheduled(after)) {
             steps.add(new ConvergeService(
                     address,
@@ -295,6 +337,17 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                     address, Entries.NONE.with("image", ServiceSpec.of(after).rawImage())));
         }
         return steps;
+    }
+
+    /** A hold keeps a service at its release, but does not keep it stopped. */
+    @Override
+    public List<Step> stepsWhileHeld(Address address, PlanContext context) {
+        boolean isStopped = context.observed(address) instanceof Observed.Present present
+                && present.values().get(ServiceSchema.STOPPED) instanceof Value.Bool;
+        return isStopped
+                ? List.of(
+                        new RestartService(address, context.storedSpec(address).with("replicas", Value.NOTHING)))
+                : List.of();
     }
 
     @Override
@@ -326,7 +379,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     /**
      * Makes a service wait for every dependency's change except the removal or replacement of a declared volume. Such a
      * volume may have to be removed with its host before the service can be updated, so an ordering rule places those
-     * steps.
+     * steps. Nor does it hold up the removal of a service that writes to local data, which a successor may have to wait for.
      */
     @Override
     public boolean waitsFor(Change dependency) {
@@ -335,6 +388,9 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
             case Change.Replace replace -> replace.before();
             default -> Entries.NONE;
         };
+        if (dependency instanceof Change.Delete && dependency.address().is(Kinds.SERVICE)) {
+            return SoleWriter.exclusive(ServiceSpec.of(before)).isEmpty();
+        }
         return !dependency.address().is(Kinds.VOLUME)
                 || LocalVolumeSpec.ifLocal(before).isEmpty();
     }

@@ -7,6 +7,7 @@ import io.skep.plans.effect.TaskStop;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.service.placement.SwarmSurvey;
@@ -26,6 +27,16 @@ import java.util.stream.Collectors;
  * @param before the service's attributes before the apply; empty if it does not exist
  */
 public record ServiceUpdate(Address address, Optional<Entries> before, Change change) {
+
+    /** In the spec of an update step, says that the change replaces no task on its own node. */
+    static final String KEEPS_TASKS = "keeps_tasks";
+
+    /** Adds {@link #KEEPS_TASKS} if the plan could read the service, and its differences say so. */
+    static Entries markIfKeepsTasks(Entries spec, Change.Update update, PlanContext context) {
+        return context.observed(update.address()) instanceof Observed.Present && !replacesTasks(update)
+                ? spec.with(KEEPS_TASKS, Values.bool(true))
+                : spec;
+    }
 
     /** Returns whether an update replaces every task. */
     public static boolean replacesTasks(Change.Update update) {

@@ -8,7 +8,6 @@ import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.ApiVersionCheck;
@@ -18,6 +17,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.database.DatabaseGuard;
 import io.skep.swarm.service.release.OldReleases;
 import io.skep.swarm.service.release.PlannedRelease;
 import io.skep.swarm.service.rollout.FailedPull;
@@ -31,9 +31,12 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SoleWriter;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -87,28 +90,44 @@ public record UpdateService(
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         String id = service.id();
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, service.image());
+        DatabaseGuard.check(
+                context, manager, address, ServiceSpec.of(options.spec()), Optional.of(service), options.auth());
         FirstRun.discardIfFailed(manager, context, service);
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, service);
         boolean failedJob = JobRun.isFailedJob(manager, service);
         boolean failedPull = FailedPull.read(manager, service).isPresent();
 
+        boolean keepsTasks = desired.entries().containsKey(ServiceUpdate.KEEPS_TASKS);
         boolean blocked = service.hasUnfinishedUpdate()
                 && SwarmTask.upToDate(manager, id).stream()
                         .anyMatch(task -> task.isUnschedulable() && !task.isUnwanted());
-        manager.updateSpec(
-                ApiPath.to("/services", id),
-                ApiPath.to("/services", id, "update"),
-                (current, spec) -> {
-                    scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
-                    Entries fields = IgnoredFields.withKeptVariables(options.spec(), TaskTemplate.of(spec));
-                    RemovedFields.removeFrom(spec, removed, fields);
-                    ServiceDocument.patch(spec, address, fields, references, context.ownership());
-                    ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
-                    return forceIfStuck(new SwarmService(current), spec, blocked);
-                },
-                current -> failedJob || failedPull || new SwarmService(current).hasFailedUpdate(),
-                options.auth());
+        new WriterUpdate(context, manager, service)
+                .send(
+                        (current, spec) -> {
+                            scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), spec));
+                            Entries fields = IgnoredFields.withKeptVariables(options.spec(), TaskTemplate.of(spec));
+                            RemovedFields.removeFrom(spec, removed, fields);
+                            ServiceDocument.patch(spec, address, fields, references, context.ownership());
+                            if (!keepsTasks) {
+                                leaveDeposedNetworksIfSlow(spec, references);
+                            }
+                            ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
+                            return forceIfStuck(new SwarmService(current), spec, blocked);
+                        },
+                        current -> failedJob || failedPull || new SwarmService(current).hasFailedUpdate(),
+                        options.auth(),
+                        keepsTasks);
         return service.outputs();
+    }
+
+    /** Other services leave a replaced network in a second update, in which Swarm alone waits for the old task. */
+    private static void leaveDeposedNetworksIfSlow(ObjectNode spec, ServiceReferences references) {
+        if (SoleWriter.isSlow(WriterUpdate.withSpec(spec))
+                && spec.at("/TaskTemplate/Networks") instanceof ArrayNode attachments) {
+            attachments.removeIf(attachment -> references
+                    .deposedNetworks()
+                    .contains(attachment.path("Target").asString("")));
+        }
     }
 
     /**

@@ -9,35 +9,29 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
-import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.warning.WarningType;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OwnerLabels;
-import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Checks a plan for two kinds of renaming.
  *
- * <p>If a stack gets a new name in Docker, it is a new stack whose volumes start empty. This causes a warning. The
+ * <p>If a stack gets a new name in Docker, it is a new stack. This causes a warning of the outage. The
  * check assumes a renaming if the plan destroys a service such as {@code old_web} and creates {@code new_web}.
  *
  * <p>If a service gets a new address in the topology but keeps its name in Docker, the plan would destroy it. This is
  * an error that suggests a {@code moved} block.
  */
 public final class RenamedStacks implements PlanCheck {
-    private static final int MAX_NAMES = 5;
     private static final SpecReader<Labeled> LABELED = SpecReader.of(Labeled.class);
 
     private record Labeled(PartlyKnown<Map<String, String>> labels) {}
@@ -70,17 +64,13 @@ public final class RenamedStacks implements PlanCheck {
             }
             stackOf(name, create.after()).ifPresent(stack -> newStacks.put(name.substring(stack.length()), stack));
         }
-        // The volumes that each renaming leaves behind. A key is the pair of the old and the new stack name.
-        Map<List<String>, SortedSet<String>> volumesByRenaming = new LinkedHashMap<>();
+        // Each renaming is the pair of the old and the new stack name.
+        Set<List<String>> renamings = new LinkedHashSet<>();
         destroyed.forEach((name, delete) -> stackOf(name, delete.before())
-                .filter(stack -> newStacks.containsKey(name.substring(stack.length())))
-                .ifPresent(stack -> volumesByRenaming
-                        .computeIfAbsent(
-                                List.of(stack, newStacks.getOrDefault(name.substring(stack.length()), "")),
-                                _ -> new TreeSet<>())
-                        .addAll(volumesOf(stack, delete.before()).toList())));
-        volumesByRenaming.forEach(
-                (names, volumes) -> problems.add(warning(names.getFirst(), names.getLast(), volumes, created)));
+                .flatMap(stack -> Optional.ofNullable(newStacks.get(name.substring(stack.length())))
+                        .map(successor -> List.of(stack, successor)))
+                .ifPresent(renamings::add));
+        renamings.forEach(names -> problems.add(warning(names.getFirst(), names.getLast(), created)));
         return problems;
     }
 
@@ -93,30 +83,16 @@ public final class RenamedStacks implements PlanCheck {
         return namespaceOf(spec).filter(stack -> service.startsWith(stack + "_"));
     }
 
-    private static Stream<String> volumesOf(String stack, Entries spec) {
-        return ServiceSpec.of(spec).mounts().stream()
-                .filter(mount -> mount.type().equals("volume"))
-                .flatMap(mount -> mount.source().known().stream())
-                .filter(source -> source.startsWith(stack + "_"));
-    }
-
-    private static Diagnostic warning(String from, String to, SortedSet<String> volumes, List<Change.Create> created) {
+    private static Diagnostic warning(String from, String to, List<Change.Create> created) {
         List<Address> services = created.stream()
                 .filter(create -> namespaceOf(create.after()).equals(Optional.of(to)))
                 .map(Change.Create::address)
                 .toList();
-        WarningType type = volumes.isEmpty() ? StackWarnings.STACK_RENAMED : StackWarnings.STACK_VOLUMES_RENAMED;
-        return type.about(
+        return StackWarnings.STACK_RENAMED
+                .about(
                         services,
                         "Docker cannot rename a stack, so this plan destroys services of \"" + from
-                                + "\" and creates them in \"" + to + "\". They may be down in between."
-                                + (volumes.isEmpty()
-                                        ? ""
-                                        : " They start with new volumes, and their data stays in "
-                                                + Wording.list(volumes, MAX_NAMES) + "."))
-                .withHint("To keep the stack, set name = \"" + from + "\" in its block."
-                        + (volumes.isEmpty()
-                                ? ""
-                                : " To keep only a volume, set its present name as its \"name\" in the Compose file."));
+                                + "\" and creates them in \"" + to + "\". They may be down in between.")
+                .withHint("To keep the stack, set name = \"" + from + "\" in its block.");
     }
 }

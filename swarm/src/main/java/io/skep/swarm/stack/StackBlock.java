@@ -22,6 +22,7 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.service.placement.DisposableData;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.stack.adapt.Adaptation;
@@ -70,7 +71,12 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                     Attribute.optional(
                                     "sensitive",
                                     new Type.ListOf(TEXT, /* ordered= */ false),
-                                    "Variables of the environment, .env or an env_file that are passwords. Plans and states store only their digests.")
+                                    "Variables of the environment, .env or an env_file that are never shown: neither in an image or a name, nor in a log if the value is a plain word.")
+                            .neededToPlan(),
+                    Attribute.optional(
+                                    "public_variables",
+                                    new Type.ListOf(TEXT, /* ordered= */ false),
+                                    "Variables of the environment, .env or an env_file that hold no password. Plans show their values, and states store them.")
                             .neededToPlan(),
                     Attribute.optional(
                                     "public_files",
@@ -84,6 +90,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
                                     "The Compose profiles to enable.")
                             .assumedIfUnknown(),
                     AnonymousMounts.ATTRIBUTE,
+                    DisposableData.ATTRIBUTE,
                     Attribute.defaulted(
                             "strict",
                             new Type.Bool(),
@@ -209,7 +216,8 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
      * sensitive variable was used, loads the stack again with the real values to check that the marks changed nothing.
      */
     private static List<Resource> loadWithMarks(EvaluatedBlock block) {
-        SensitiveMarks marks = new SensitiveMarks(/* enabled= */ true);
+        SensitiveMarks marks = new SensitiveMarks(
+                /* enabled= */ true, READER.read(block.body()).publicNames());
         UnknownMarks unknowns = new UnknownMarks(marks);
         Diagnostics diagnostics = new Diagnostics();
         List<Resource> resources = new StackReader(block.withDiagnostics(diagnostics), marks, unknowns).resources();
@@ -337,6 +345,7 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
 
     private static Optional<String> firstDifference(Entries marked, Entries expected) {
         return marked.overlaidWith(expected).entries().keySet().stream()
+                .filter(name -> !name.equals(OutsideValues.ATTRIBUTE))
                 .filter(name -> !comparable(marked.get(name)).equals(comparable(expected.get(name))))
                 .findFirst();
     }

@@ -89,7 +89,7 @@ record StackParts(Mapping model, StackNames names, List<Resource> resources) {
 
     private static Part toPart(BlockType type, Resource resource) {
         Address address = resource.address();
-        Entries value = UnsetVariables.unmark(resource).spec();
+        Entries value = UnsetVariables.unmark(resource).spec().with(OutsideValues.ATTRIBUTE, Value.NOTHING);
         for (String output : type.outputs()) {
             Value.Origin origin = new Value.Origin(address.toString(), output);
             value = value.with(output, Value.Later.of(origin, type.outline(output)));

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.service.placement.DisposableData;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.stack.adapt.AnonymousMounts;
@@ -27,6 +28,7 @@ import io.skep.swarm.stack.compose.ComposeSchema;
 import io.skep.swarm.stack.compose.ComposeVariables;
 import io.skep.swarm.stack.compose.DeployDifferences;
 import io.skep.swarm.stack.compose.FilePaths;
+import io.skep.swarm.stack.compose.HiddenPlaces;
 import io.skep.swarm.stack.compose.ProjectFiles;
 import io.skep.swarm.stack.compose.StackNames;
 import io.skep.swarm.stack.compose.UnknownPlaces;
@@ -35,6 +37,7 @@ import io.skep.swarm.stack.compose.variables.SensitiveMarks;
 import io.skep.swarm.stack.compose.variables.UnknownMarks;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.convert.NetworkModes;
 import io.skep.swarm.stack.convert.PortsConverter;
 import io.skep.swarm.stack.convert.StackConverter;
 import io.skep.swarm.stack.convert.StackModel;
@@ -103,7 +106,16 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         }
         Optional<Equivalents> equivalents = equivalents(project);
         equivalents.ifPresent(found -> found.adaptNames(() -> convertQuietly(project, found.model())));
-        return convert(project, equivalents.map(Equivalents::model).orElse(project.model()), project.reader());
+        Mapping model = equivalents.map(Equivalents::model).orElse(project.model());
+        Mapping hidden = new HiddenPlaces(project.reader().uses(), marks).hide(model);
+        Mapping volumes = model.mapping("volumes");
+        return DisposableData.mark(
+                block,
+                PendingNetworkModes.markAll(
+                        OutsideValues.markAll(convert(project, hidden, project.reader()), project, names()),
+                        project,
+                        names()),
+                key -> volumes.has(key) ? names().volumeName(key, volumes.mapping(key)) : key);
     }
 
     private List<Resource> convert(ComposeProject project, Mapping model, ComposeReader reader) {
@@ -142,7 +154,9 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         SequencedMap<String, Entry> active = new LinkedHashMap<>(services.entries());
         active.keySet().retainAll(project.services().keySet());
         return new StackModel(
-                services.entries().isEmpty() ? model : model.with("services", new Mapping(active, services.range())),
+                services.entries().isEmpty()
+                        ? model
+                        : NetworkModes.translate(model.with("services", new Mapping(active, services.range()))),
                 names(),
                 project.variables(),
                 reader,
@@ -230,6 +244,7 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         SensitiveAttributes.reject(block, "name", spec.name());
         SensitiveAttributes.reject(block, "env_files", spec.envFiles());
         SensitiveAttributes.reject(block, "public_files", spec.publicFiles());
+        SensitiveAttributes.reject(block, "public_variables", spec.publicVariables());
         SensitiveAttributes.reject(block, "sensitive", block.body().get("sensitive"));
         if (OpaqueValues.containsUnknown(spec.name())) {
             String detail = "The name of " + block.address()

@@ -11,7 +11,6 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -26,34 +25,32 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ErrorText;
-import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
-import io.skep.swarm.service.mount.VolumeAccess;
+import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.copy.EraseOldCopy;
 import io.skep.swarm.volume.copy.LoadContainer;
 import io.skep.swarm.volume.copy.OldCopy;
+import io.skep.swarm.volume.copy.ReleaseVolume;
 import io.skep.swarm.volume.copy.RemoveKeeper;
 import io.skep.swarm.volume.copy.RemoveLocalVolume;
 import io.skep.swarm.volume.copy.RestoreOldCopy;
 import io.skep.swarm.volume.copy.RestoreVolume;
 import io.skep.swarm.volume.copy.RetireVolume;
 import io.skep.swarm.volume.copy.StrandedCopy;
-import io.skep.swarm.volume.copy.VolumeCopy;
-import io.skep.swarm.volume.copy.VolumeLocation;
-import io.skep.swarm.volume.copy.VolumeOutputs;
+import io.skep.swarm.volume.undeclared.HoldTask;
+import io.skep.swarm.volume.undeclared.KeepTaskFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The {@code volume} resource type. A volume with a {@code host} is a <em>local</em> (declared)
- * volume, which this class reads and plans. A volume without one is a cluster volume, which the
+ * volume, which {@link VolumeRefresher} reads and this class plans. A volume without one is a cluster volume, which the
  * superclass {@link VolumeType} handles.
  *
  * <p>{@link LocalVolumeSpec.Status} lists the conditions in which a refresh can find a local
@@ -62,8 +59,10 @@ import java.util.stream.Stream;
 public final class DeclaredVolumeType extends VolumeType implements Diffing, Sequencing, OnHosts {
 
     private final StrandedCopy.TimerRemoval timers;
+    private final MoveSetup moveSetup;
 
-    public DeclaredVolumeType(StrandedCopy.TimerRemoval timers) {
+    public DeclaredVolumeType(StrandedCopy.TimerRemoval timers, MoveSetup moveSetup) {
+        this.moveSetup = moveSetup;
         this.timers = timers;
     }
 
@@ -86,113 +85,10 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
             return super.read(context, target);
         }
         try {
-            return readLocal(context, target);
+            return VolumeRefresher.read(context, target);
         } catch (RemoteException e) {
             return new Observed.Unreachable(ErrorText.of(e), e.nextSteps());
         }
-    }
-
-    /**
-     * Searches the hosts for a local volume's data. The first of four cases applies: a host has the
-     * newest copy, a host that may have it does not respond, the data is lost, or skep has not
-     * created the volume yet.
-     */
-    private static Observed readLocal(ReadContext context, RefreshTarget target)
-            throws RemoteException, InterruptedException {
-        VolumeOutputs stored = VolumeOutputs.of(target.outputs());
-        // Prefer the name in the outputs, under which the data exists. After an interrupted update,
-        // the stored spec may already have a new name.
-        String name = stored.holder()
-                .flatMap(_ -> ObjectOutputs.of(target.outputs()).name())
-                .orElse(LocalVolumeSpec.of(target.spec()).name());
-        List<Address> configured = Stream.concat(target.desired().stream(), target.stored().stream())
-                .flatMap(spec -> LocalVolumeSpec.ifLocal(spec).stream())
-                .map(LocalVolumeSpec::hostAddress)
-                .toList();
-        VolumeLocation location = VolumeLocation.find(context, name, stored, configured);
-        Address ownHost = configured.getFirst();
-        boolean hasHadData = stored.generation() > 0;
-
-        if (location.newest().isPresent()) {
-            return observeNewestCopy(context, target, name, location);
-        } else if (!location.failures().isEmpty()) {
-            // A host that may have the data does not respond. Normally the volume is then
-            // unreachable. But if the topology now puts the volume on another host, the user may be
-            // giving up the unresponsive one. Report the volume as present in that case, so that
-            // the plan can go ahead.
-            Address silent = location.failures().firstKey();
-            boolean movesAway = target.desired().isPresent() && !silent.equals(ownHost) && hasHadData;
-            return movesAway
-                    ? present(target, silent, name, Status.UNREACHABLE, target.outputs())
-                    : new Observed.Unreachable(
-                            String.join("; ", location.failures().values()));
-        } else if (hasHadData) {
-            return present(target, stored.holderAddress().orElseThrow(), name, Status.LOST, target.outputs());
-        }
-        return observeUndeclared(target, name, location, ownHost);
-    }
-
-    /** Describes a volume whose data a host has. */
-    private static Observed observeNewestCopy(
-            ReadContext context, RefreshTarget target, String name, VolumeLocation location) {
-        VolumeCopy copy = location.newest().orElseThrow();
-        Entries outputs = VolumeOutputs.toStored(
-                context, copy, Objects.requireNonNull(location.answers().get(copy)));
-        Observed.Present present = present(target, copy.host(), name, statusOf(context, location, copy), outputs);
-        return location.isUnkept()
-                ? new Observed.Present(
-                        present.values().with(LocalVolumeSpec.KEEPER, Values.text("missing")), present.outputs())
-                : present;
-    }
-
-    private static Status statusOf(ReadContext context, VolumeLocation location, VolumeCopy newest) {
-        if (location.isActive()) {
-            return Status.ACTIVE;
-        }
-        boolean wasLastUsedOnLostHost = !location.gates().contains(newest.host())
-                && location.gates().stream().anyMatch(host -> VolumeLocation.isGone(context, host));
-        return wasLastUsedOnLostHost ? Status.OUTDATED : Status.INACTIVE;
-    }
-
-    /** Describes a volume that skep has not created yet. Its host may have a Docker volume of the same name. */
-    private static Observed observeUndeclared(
-            RefreshTarget target, String name, VolumeLocation location, Address host) {
-        for (Map.Entry<VolumeCopy, VolumeCopy.Answer> entry : location.answers().entrySet()) {
-            VolumeCopy copy = entry.getKey();
-            VolumeCopy.Answer answer = entry.getValue();
-            boolean existsOnHost = copy.host().equals(host) && answer.has("driver");
-            if (existsOnHost && answer.otherDriver().isPresent()) {
-                return new Observed.Foreign(
-                        copy + " has the driver " + answer.otherDriver().get(),
-                        NextStep.manual("Only a plain local volume can be declared with a host. Remove the block."));
-            } else if (existsOnHost && target.desired().isPresent()) {
-                return present(target, host, name, Status.UNDECLARED, VolumeOutputs.named(name));
-            }
-        }
-        return new Observed.Absent();
-    }
-
-    private static Observed.Present present(
-            RefreshTarget target, Address host, String name, Status status, Entries outputs) {
-        // A host can be referred to with or without the prefix "host.". Use the spec's spelling if
-        // a spec names this host, so that the plan shows no difference.
-        Value reference = Stream.concat(target.desired().stream(), target.stored().stream())
-                .filter(spec -> LocalVolumeSpec.ifLocal(spec)
-                        .map(LocalVolumeSpec::hostAddress)
-                        .equals(Optional.of(host)))
-                .map(spec -> spec.get(Kinds.HOST))
-                .findFirst()
-                .orElseGet(() -> Values.text(
-                        host.module().isEmpty()
-                                ? host.toString().substring(Kinds.HOST.length() + 1)
-                                : host.toString()));
-        return new Observed.Present(
-                VolumeAccess.applied(target)
-                        .toEntries()
-                        .with(Kinds.HOST, reference)
-                        .with("name", Values.text(name))
-                        .with(LocalVolumeSpec.STATUS, status.toValue()),
-                outputs.overlaidWith(VolumeAccess.of(target.outputs()).toEntries()));
     }
 
     @Override
@@ -207,10 +103,19 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
 
     /**
      * Adds a difference if the keeper container is not running, so that the plan starts it. A
-     * refresh reports the keeper only in that case.
+     * refresh reports the keeper only in that case. A volume whose data is given up is replaced.
      */
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
+        if (differences.stream().anyMatch(difference -> difference.path().equals(LocalVolumeSpec.GIVEN_UP))) {
+            return differences.stream()
+                    .map(each -> new Difference(
+                            each.path(),
+                            each.before(),
+                            each.after(),
+                            each.path().equals(LocalVolumeSpec.GIVEN_UP)))
+                    .toList();
+        }
         return observed.get(LocalVolumeSpec.KEEPER) instanceof Value.Text state
                 ? Stream.concat(
                                 differences.stream(),
@@ -221,6 +126,13 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                                         /* forcesReplacement= */ false)))
                         .toList()
                 : differences;
+    }
+
+    /** These two attributes only direct the plan that has them, and no refresh finds them. */
+    @Override
+    public Entries valuesForDrift(Entries observed, Entries storedSpec, Map<Address, Entries> deposed) {
+        return observed.with(LocalVolumeSpec.FOUND_ON, storedSpec.get(LocalVolumeSpec.FOUND_ON))
+                .with(LocalVolumeSpec.GIVEN_UP, storedSpec.get(LocalVolumeSpec.GIVEN_UP));
     }
 
     @Override
@@ -311,8 +223,26 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     private List<Step> localSteps(Address volume, PlanContext context) {
         return Stream.concat(
                         StrandedCopies.steps(context, volume, timers).stream(),
-                        placementSteps(volume, context).stream())
+                        placementSteps(volume, context).stream().flatMap(step -> forImplied(step, context)))
                 .toList();
+    }
+
+    /** Adds what only an implied volume needs: the labels that its mounts give it, and rsync for a move. */
+    private Stream<Step> forImplied(Step step, PlanContext context) {
+        Optional<LocalVolumeSpec> implied =
+                context.spec(step.address()).map(LocalVolumeSpec::of).filter(LocalVolumeSpec::implied);
+        if (implied.isEmpty() || !(step instanceof PlaceVolume place)) {
+            return Stream.of(step);
+        } else if (!place.isInterruptible()) {
+            return Stream.of(place.labelling(context, implied.get().name()));
+        }
+        Stream<Step> installs = new VolumeRoutes(context)
+                .groupOf(step.address()).legs().stream()
+                        .filter(leg -> leg.moves() && leg.to().equals(place.host()))
+                        .flatMap(leg -> Stream.concat(leg.from().stream(), Stream.of(leg.to())))
+                        .distinct()
+                        .flatMap(host -> moveSetup.steps(step.address(), host).stream());
+        return Stream.concat(installs, Stream.of(step));
     }
 
     /**
@@ -321,18 +251,11 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
      */
     private static List<Step> placementSteps(Address volume, PlanContext context) {
         VolumeRoutes routes = new VolumeRoutes(context);
-        Optional<OldCopy> returning = EarlierData.returningCopy(context, volume);
-        if (returning.isPresent()) {
-            OldCopy copy = returning.get();
-            Step rename = new RestoreOldCopy(
-                    volume, copy.host(), copy.volume(), copy.host(), copy.name(), /* inPlace= */ false);
-            return Stream.concat(Stream.of(rename), routes.steps(volume).stream())
-                    .toList();
-        } else if (isRestored(context, volume)) {
+        if (isRestored(context, volume)) {
             return afterFence(restoreStep(volume, routes, context), context);
         }
         return routes.steps(volume).stream()
-                .map(step -> withBackupCheck(step, volume, context))
+                .map(step -> step instanceof PlaceVolume place ? EarlierData.lookingBack(place, context) : step)
                 .toList();
     }
 
@@ -363,37 +286,12 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         backup = backup.with(
                 SeriesEnd.TIMER_STOPS,
                 context.storedOutputs(volume.as(Kinds.BACKUP)).get(SeriesEnd.TIMER_STOPS));
+        backup = EarlierData.search(context, volume).addTo(backup);
         String snapshot = VolumeSurvey.of(context)
                 .newestSnapshot(volume)
                 .map(Snapshot::id)
                 .orElse(Snapshot.LATEST);
         return new RestoreVolume(volume, group.legs().getLast().to(), backup, snapshot, RestoreVolume.LOST);
-    }
-
-    /**
-     * Makes the step that creates a new volume check the backup repository first, if the plan has
-     * seen no snapshots. Otherwise the volume could start empty although its data is in the
-     * repository.
-     */
-    private static Step withBackupCheck(Step step, Address volume, PlanContext context) {
-        if (step instanceof PlaceVolume place
-                && mayInheritSnapshots(context, volume)
-                && !VolumeSurvey.of(context).hasSnapshots(volume)) {
-            return place.unlessBackedUp(backupToCheck(context, volume));
-        }
-        return step;
-    }
-
-    /**
-     * Returns the backup spec for that check. If the plan could not read the repository, adds the
-     * names of all declared volumes, so that the step can also warn of snapshots under another
-     * name, as after a rename.
-     */
-    private static Entries backupToCheck(PlanContext context, Address volume) {
-        Entries backup = context.spec(volume.as(Kinds.BACKUP)).orElseThrow();
-        return VolumeSurvey.of(context).snapshots().containsKey(volume)
-                ? backup
-                : backup.with(PlaceVolume.DECLARED, Values.texts(EarlierData.declaredNames(context)));
     }
 
     @Override
@@ -416,6 +314,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         if (losesMachine(context, host) || VolumeRoutes.isLost(context, volume)) {
             // The data is lost already, or goes with the machine, so there is nothing to erase or to keep.
             return afterFence(new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false), context);
+        } else if (isOnlyReleased(context, volume, before)) {
+            return ReleaseVolume.steps(volume, host, before.name());
         } else if (context.erasesVolumes()) {
             return List.of(
                     new RemoveLocalVolume(volume, host, before.name(), /* erase= */ false),
@@ -424,6 +324,17 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         // By default, the data stays on the host as an old copy.
         String cause = causeOfRemoval(context, volume, host).word();
         return RetireVolume.steps(volume, host, before.name(), cause);
+    }
+
+    /** Returns whether a plan leaves an implied volume as it is in Docker, and only stops managing it. */
+    static boolean isOnlyReleased(PlanContext context, Address volume, LocalVolumeSpec before) {
+        boolean staysMounted = context.desiredAddresses(Kinds.SERVICE).stream()
+                .flatMap(service -> context.spec(service).stream())
+                .anyMatch(service ->
+                        LocalVolumeSpec.mountedBy(ServiceSpec.of(service)).contains(before.name()));
+        return before.implied()
+                && context.change(volume) instanceof Change.Delete
+                && (staysMounted || !context.erasesVolumes());
     }
 
     private static OldCopy.Cause causeOfRemoval(PlanContext context, Address volume, Address host) {
@@ -473,6 +384,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         Map<String, Class<? extends Step>> classes = new HashMap<>(super.stepClasses());
+        classes.put("KeepTaskFiles", KeepTaskFiles.class);
+        classes.put("HoldTask", HoldTask.class);
         classes.putAll(Map.of(
                 "PlaceVolume",
                 PlaceVolume.class,
@@ -486,6 +399,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
                 RetireVolume.class,
                 "RemoveKeeper",
                 RemoveKeeper.class,
+                "ReleaseVolume",
+                ReleaseVolume.class,
                 "SetAsideStrandedCopy",
                 StrandedCopy.SetAside.class,
                 "RemoveLocalVolume",

@@ -3,10 +3,13 @@ package io.skep.swarm.volume;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.trigger.FieldTrigger;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
@@ -21,6 +24,7 @@ import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,6 +36,12 @@ import java.util.stream.Stream;
 
 /** Derives what declared volumes mean for the rest of a topology: their services' constraints, and the programs that the hosts need. */
 public final class DeclaredVolumes {
+    /** A new service or an edit of the backup can send its command to the wrong task. A release cannot. */
+    private static final Trigger BACKUP_COMMAND =
+            (change, stored) -> (change.address().is(Kinds.BACKUP)
+                            ? FieldTrigger.of("command", "service")
+                            : Trigger.CREATION)
+                    .isPulledBy(change, stored);
 
     private final SortedMap<Address, Resource> resources;
     private final Diagnostics diagnostics;
@@ -90,11 +100,11 @@ public final class DeclaredVolumes {
      * lost with the host.
      */
     private void warnIfOnHost(Resource backup) {
-        if (backup.spec().get("repository") instanceof Value.Text(String path)
-                && path.startsWith("/")
-                && Address.ofKind(resources, Kinds.MOUNT).values().stream()
-                        .noneMatch(mount -> (path + "/")
-                                .startsWith(Values.textOf(mount.spec(), "path").orElse("") + "/"))) {
+        if (BackupRepository.isOnHost(
+                backup.spec(),
+                Address.ofKind(resources, Kinds.MOUNT).values().stream()
+                        .map(Resource::spec)
+                        .toList())) {
             diagnostics.add(VolumeWarnings.BACKUP_ON_SAME_HOST
                     .about(
                             backup.address().as(Kinds.VOLUME),
@@ -116,50 +126,64 @@ public final class DeclaredVolumes {
         String name = LocalVolumeSpec.of(volume.spec()).name();
         String subject = backup.address() + " (" + backup.location() + ")";
         List<String> users = new ArrayList<>();
+        List<Address> concerned = new ArrayList<>(List.of(volume.address(), backup.address()));
         SortedSet<String> undeclared = new TreeSet<>();
         boolean allKnown = true;
         for (Resource service : services()) {
             ServiceSpec fields = ServiceSpec.of(service.spec());
             if (LocalVolumeSpec.mountedBy(fields).contains(name)) {
                 users.add(ObjectNames.dockerName(service.address()));
+                concerned.add(service.address());
             }
             undeclared.addAll(LocalVolumes.of(fields).names());
             allKnown &= LocalVolumeSpec.unknownSources(fields).isEmpty();
         }
         BackupSpec spec = BackupSpec.of(backup.spec());
         if (users.isEmpty() && allKnown) {
-            diagnostics.add(VolumeWarnings.BACKUP_OF_UNUSED_VOLUME
-                    .about(
-                            volume.address(),
-                            volume.address() + " (" + volume.location() + ") is named " + name
-                                    + " in Docker, and no service of this topology mounts that name."
-                                    + " Its backups hold none of the services' data.")
-                    .withHint(undeclared.stream()
-                            .filter(other -> other.endsWith("_" + name) && !other.startsWith("/"))
-                            .findFirst()
-                            .map(other -> "A stack's volume has the stack's name as a prefix. Did you mean name = "
-                                    + ValuePrinter.quote(other)
-                                    + "? If this block is applied already, give it another label too.")
-                            .orElse("Write a mount with source = " + volume.address() + ".name.")));
+            diagnostics.add(unusedVolume(volume, backup, undeclared));
         }
         if (spec.service().isEmpty() && !spec.command().isEmpty() && users.size() > 1) {
             diagnostics.add(VolumeWarnings.BACKUP_SERVICE_NOT_SET
                     .about(
-                            volume.address(),
+                            concerned,
                             subject + " has a command, but several services mount the volume: " + Wording.list(users, 5)
                                     + ". The command may run in a task of any of them.")
-                    .withHint("Set service in the backup block to the one that can run the command."));
+                    .withHint("Set service in the backup block to the one that can run the command.")
+                    .with(BACKUP_COMMAND));
         }
         if (allKnown) {
             spec.service()
                     .filter(service -> !users.contains(service))
                     .ifPresent(service -> diagnostics.add(VolumeWarnings.BACKUP_SERVICE_UNKNOWN
                             .about(
-                                    volume.address(),
+                                    concerned,
                                     subject + " runs its command in " + ValuePrinter.quote(service)
                                             + ", but no service of that name mounts the volume. The command would be skipped.")
-                            .suggesting(service, users)));
+                            .suggesting(service, users)
+                            .with(BACKUP_COMMAND)));
         }
+    }
+
+    /** A volume may get its writer later, or from outside. Only a mount of nearly its name shows a mistake. */
+    private Diagnostic unusedVolume(Resource volume, Resource backup, SortedSet<String> mounted) {
+        String name = LocalVolumeSpec.of(volume.spec()).name();
+        List<String> declared = Address.ofKind(resources, Kinds.VOLUME).values().stream()
+                .map(other -> LocalVolumeSpec.of(other.spec()).name())
+                .toList();
+        Diagnostic unused = VolumeWarnings.BACKUP_OF_UNUSED_VOLUME.about(
+                List.of(volume.address(), backup.address()),
+                volume.address() + " (" + volume.location() + ") is named " + name
+                        + " in Docker, and no service of this topology mounts that name."
+                        + " Its backups hold none of the services' data.");
+        return mounted.stream()
+                .filter(other -> other.endsWith("_" + name) && !other.startsWith("/") && !declared.contains(other))
+                .findFirst()
+                .map(other -> unused.withHint("A stack's volume has the stack's name as a prefix. Did you mean name = "
+                                + ValuePrinter.quote(other)
+                                + "? If this block is applied already, give it another label too.")
+                        .with(Trigger.CREATION))
+                .orElseGet(() -> unused.withHint("Write a mount with source = " + volume.address() + ".name.")
+                        .withoutRefusal());
     }
 
     private List<Resource> services() {
@@ -189,21 +213,45 @@ public final class DeclaredVolumes {
             volumes.forEach(volume ->
                     unknown.add(Values.text(LocalVolumeSpec.of(volume.spec()).name())));
         } else if (!volumes.isEmpty()) {
-            List<Value> items = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
-            volumes.stream()
-                    .map(volume -> LocalVolumeSpec.constraint(
-                            LocalVolumeSpec.of(volume.spec()).name()))
-                    .filter(constraint -> !fields.constraints().contains(constraint))
-                    .forEach(constraint -> items.add(Values.text(constraint)));
-            constraints = new Value.Items(items);
+            constraints = withGates(
+                    service,
+                    volumes.stream()
+                            .map(volume -> LocalVolumeSpec.of(volume.spec()).name())
+                            .toList());
         }
         Entries spec = service.spec()
                 .with("mount", OpaqueValues.mapElements(service.spec().get("mount"), this::keepingAccess))
-                .with("constraints", unknown.isEmpty() ? constraints : deferred(constraints, unknown));
+                .with("constraints", unknown.isEmpty() ? constraints : deferred(constraints, unknown, byName.keySet()));
         resources.put(
                 service.address(),
                 service.withSpec(spec)
                         .dependingOn(volumes.stream().map(Resource::address).toList()));
+    }
+
+    /** Returns a service with the constraints of some more volumes, which it mounts by name, and with a dependency on each. */
+    public static Resource following(Resource service, List<Resource> volumes) {
+        if (volumes.isEmpty()) {
+            return service;
+        }
+        ServiceSpec fields = ServiceSpec.of(service.spec());
+        List<String> names = volumes.stream()
+                .map(volume -> LocalVolumeSpec.of(volume.spec()).name())
+                .toList();
+        Value constraints = fields.rawConstraints() instanceof Value.Later own
+                ? deferred(own, names.stream().<Value>map(Values::text).toList(), names)
+                : withGates(service, names);
+        return service.withSpec(service.spec().with("constraints", constraints))
+                .dependingOn(volumes.stream().map(Resource::address).toList());
+    }
+
+    private static Value withGates(Resource service, List<String> volumes) {
+        List<Value> items = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
+        List<String> present = ServiceSpec.of(service.spec()).constraints();
+        volumes.stream()
+                .map(LocalVolumeSpec::constraint)
+                .filter(constraint -> !present.contains(constraint))
+                .forEach(constraint -> items.add(Values.text(constraint)));
+        return new Value.Items(items);
     }
 
     /** Unless a mount has {@code no_copy}, the engine gives an empty volume the owner and mode of the image's directory. */
@@ -226,9 +274,9 @@ public final class DeclaredVolumes {
      * Returns an unknown value that the apply evaluates to the service's own constraints, plus the
      * constraint of each declared volume that one of the mount {@code sources} names.
      */
-    private Value deferred(Value constraints, List<Value> sources) {
+    private static Value deferred(Value constraints, List<Value> sources, Collection<String> volumes) {
         SortedMap<String, String> gates = new TreeMap<>();
-        byName.keySet().forEach(name -> gates.put(name, LocalVolumeSpec.constraint(name)));
+        volumes.forEach(name -> gates.put(name, LocalVolumeSpec.constraint(name)));
         Entries captured = Entries.NONE
                 .with("own", constraints)
                 .with("sources", new Value.Items(sources))

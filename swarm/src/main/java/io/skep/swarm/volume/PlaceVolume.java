@@ -1,7 +1,5 @@
 package io.skep.swarm.volume;
 
-import static io.skep.plans.warning.ProgressWarnings.BACKUP_PROBLEM;
-
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -18,26 +16,30 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.VolumeAccess;
-import io.skep.swarm.volume.copy.OldCopy;
+import io.skep.swarm.volume.copy.OldCopyReturn;
 import io.skep.swarm.volume.copy.VolumeCopy;
 import io.skep.swarm.volume.copy.VolumeGate;
 import io.skep.swarm.volume.copy.VolumeLocation;
 import io.skep.swarm.volume.copy.VolumeMove;
 import io.skep.swarm.volume.copy.VolumeOutputs;
+import io.skep.swarm.volume.copy.VolumeUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Puts a declared volume on a host, together with the volumes that share a service with it. What
  * the step does depends on what it finds on the hosts when it runs: it creates the volume, takes
- * over an existing one, moves it, or only opens its {@linkplain VolumeGate gate}.
+ * over an existing one, brings back its old copy, moves it, or only opens its {@linkplain VolumeGate gate}.
  *
  * @param spec the fields of {@link Fields}, and after {@link #unlessBackedUp} also the spec of the
  *     volume's backups
@@ -53,6 +55,11 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
 
     /** A key of the spec that says that the owner and the mode also apply to a volume with files. */
     private static final String EVEN_WITH_FILES = "even_with_files";
+
+    private static final String USES = "uses";
+
+    /** A key of the spec that lists the labels of a new volume, each as {@code KEY=VALUE}. */
+    private static final String LABELS = "labels";
 
     private static final SpecReader<Fields> READER = SpecReader.of(Fields.class);
 
@@ -87,6 +94,17 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         return new PlaceVolume(address, host, spec.with(Kinds.BACKUP, backup));
     }
 
+    /** Returns a step that also notes the volume's {@linkplain VolumeUse uses} on its host. */
+    PlaceVolume notingUses(PlanContext context) {
+        List<String> notes =
+                VolumeUse.notesOf(context, READER.read(spec).volumes().getOrDefault(address.toString(), ""));
+        return notes.isEmpty() ? this : new PlaceVolume(address, host, spec.with(USES, Values.texts(notes)));
+    }
+
+    PlaceVolume with(OldCopyReturn oldCopy) {
+        return new PlaceVolume(address, host, oldCopy.addTo(spec));
+    }
+
     /**
      * Returns a step that also sets the owner and the mode that a change asks for. Data that is taken over or brought
      * back keeps its own, on which a running service may rely.
@@ -95,6 +113,29 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         VolumeAccess access = VolumeAccess.setBy(change);
         Entries fields = access.toEntries().with(EVEN_WITH_FILES, Values.bool(change instanceof Change.Update));
         return access.isSet() ? new PlaceVolume(address, host, spec.overlaidWith(fields)) : this;
+    }
+
+    /** Returns a step that gives a new volume the labels of its mounts, as the engine would if a task created it. */
+    PlaceVolume labelling(PlanContext context, String name) {
+        SortedMap<String, String> labels = new TreeMap<>();
+        context.desiredAddresses(Kinds.SERVICE).stream()
+                .flatMap(service -> context.spec(service).stream())
+                .flatMap(service -> Values.itemsOf(service, "mount").stream())
+                .filter(mount -> OpaqueValues.entry(mount, "source").equals(Values.text(name)))
+                .forEach(mount -> {
+                    if (mount instanceof Entries block) {
+                        Values.entriesOf(Values.entriesOf(block, "volume"), LABELS)
+                                .entries()
+                                .forEach((key, value) -> {
+                                    if (value instanceof Value.Text(String text)) {
+                                        labels.putIfAbsent(key, key + "=" + text);
+                                    }
+                                });
+                    }
+                });
+        return labels.isEmpty()
+                ? this
+                : new PlaceVolume(address, host, spec.with(LABELS, Values.texts(List.copyOf(labels.values()))));
     }
 
     @Override
@@ -129,10 +170,21 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Fields fields = READER.read(spec);
         List<VolumeLocation> locations = new ArrayList<>();
+        OldCopyReturn earlier = OldCopyReturn.of(spec);
+        Address destination = host;
         for (Map.Entry<String, String> entry : fields.volumes().entrySet()) {
             Address volume = Address.parse(entry.getKey());
             VolumeLocation location =
                     VolumeLocation.find(context, volume, entry.getValue(), host).requireKnown(entry.getValue());
+            if (volume.equals(address)) {
+                location = earlier.run(
+                        context,
+                        address,
+                        VolumeCopy.on(context, host, entry.getValue()),
+                        location,
+                        () -> Snapshot.newestGood(snapshots(context).own()));
+                destination = earlier.destination(location, host);
+            }
             // Three cases: a host has the data, the data existed but is lost, or the volume is new.
             if (location.newest().isPresent()) {
                 locations.add(location);
@@ -146,7 +198,7 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                     requireNoSnapshot(
                             context, BackupSpec.of(context.resolve(backup)), Values.textsOf(backup, DECLARED));
                 }
-                noteOldCopy(context, location, entry.getValue());
+                create(context, entry.getValue());
                 setAccess(context, entry.getValue());
                 new VolumeGate(context, List.of(entry.getValue()), /* generation= */ 0)
                         .open(List.of(VolumeCopy.on(context, host, entry.getValue())));
@@ -154,12 +206,26 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         }
         String name = fields.volumes().getOrDefault(address.toString(), "");
         if (!locations.isEmpty()) {
-            new VolumeMove(context, locations, host).run(!fields.parked(), fields.unawaited());
+            new VolumeMove(context, locations, destination).run(!fields.parked(), fields.unawaited());
             setAccess(context, name);
         }
-        VolumeCopy copy = VolumeCopy.on(context, host, name);
+        VolumeCopy copy = VolumeCopy.on(context, destination, name);
+        if (!Values.textsOf(spec, USES).isEmpty()) {
+            copy.run(context, "used", String.join(",", Values.textsOf(spec, USES)));
+        }
         return VolumeOutputs.toStored(context, copy, copy.read(context))
                 .overlaidWith(VolumeAccess.of(spec).toEntries());
+    }
+
+    private void create(ApplyContext context, String name) throws RemoteException, InterruptedException {
+        List<String> labels = Values.textsOf(spec, LABELS);
+        if (!labels.isEmpty()) {
+            VolumeCopy.on(context, host, name)
+                    .run(
+                            context,
+                            "create",
+                            labels.stream().map(label -> "--label=" + label).toArray());
+        }
     }
 
     private void setAccess(ApplyContext context, String name) throws RemoteException, InterruptedException {
@@ -176,24 +242,18 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
         }
     }
 
-    /**
-     * Tells the user if a volume starts empty although the host has an old copy of it. The plan
-     * could not say so if the host had no engine yet.
-     */
-    private void noteOldCopy(ApplyContext context, VolumeLocation location, String name) {
-        location.answers().entrySet().stream()
-                .filter(answer -> answer.getKey().host().equals(host)
-                        && !answer.getValue().has("unmarked"))
-                .flatMap(answer -> OldCopy.in(host, answer.getValue()).stream())
-                .max(OldCopy.BY_TIME)
-                .ifPresent(copy -> context.note("volume " + name + " starts empty. To bring back its old copy, run: "
-                        + copy.restoreCommand(name)));
+    /** Returns the volume's snapshots, if the plan could not rule them out. */
+    private SnapshotListing snapshots(ApplyContext context) throws RemoteException, InterruptedException {
+        return spec.get(Kinds.BACKUP) instanceof Entries backup
+                ? BackupRepository.on(context, BackupSpec.of(context.resolve(backup)), host)
+                        .snapshots(context)
+                        .orElse(SnapshotListing.NONE)
+                : SnapshotListing.NONE;
     }
 
     private void requireNoSnapshot(ApplyContext context, BackupSpec backup, List<String> declared)
             throws RemoteException, InterruptedException {
-        SnapshotListing listing =
-                BackupRepository.on(context, backup, host).snapshots(context).orElse(SnapshotListing.NONE);
+        SnapshotListing listing = snapshots(context);
         Optional<Snapshot> newest =
                 listing.own().reversed().stream().filter(Snapshot::hasFiles).findFirst();
         if (newest.isPresent()) {
@@ -205,11 +265,16 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
                             "The next plan that refreshes offers to restore the newest good snapshot. To start with an empty volume"
                                     + " instead, add -replace=" + Command.quote(address.toString()) + "."));
         } else if (!declared.isEmpty()) {
-            EarlierData.describeOtherNames(
-                            backup.volume(),
-                            listing.possiblyRenamed(context.ownership().topology(), backup.volume(), declared),
-                            context.now())
-                    .ifPresent(text -> context.warnNow(BACKUP_PROBLEM, text));
+            List<SnapshotListing.Other> others =
+                    listing.possiblyRenamed(context.ownership().topology(), backup.volume(), declared);
+            if (!others.isEmpty()) {
+                throw new RemoteException(
+                                "volume " + backup.volume()
+                                        + " was not created empty, because its repository has snapshots of "
+                                        + others.getLast().source(),
+                                /* retryable= */ false)
+                        .advising(NextStep.skep("plan"));
+            }
         }
     }
 }

@@ -8,11 +8,15 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.placement.SwarmSurvey;
@@ -44,8 +48,78 @@ final class RestoreDiagnostics {
         if (wasRepositoryRead && survey.newestSnapshot(volume).isEmpty()) {
             return lostForGood(loss + ", and its repository has no good snapshot of it.", volume, context);
         }
+        if (isRepositoryMissing(context, volume)) {
+            Entries backup = context.spec(volume.as(Kinds.BACKUP)).orElseThrow();
+            String repair = BackupRepository.isOnHost(backup, context)
+                    ? "The repository is a directory on the volume's host. If you have a copy of it, put that on "
+                            + Address.parseReference(
+                                            Kinds.HOST, BackupSpec.of(backup).host())
+                                    .label()
+                            + ", which also needs restic, and plan again."
+                    : "Check the backup's repository, password and environment, and that a manager can reach the repository. Then plan again.";
+            return Diagnostic.error(
+                            "Volume is lost",
+                            loss + ", and skep finds no snapshot of it ("
+                                    + survey.failures().get(volume) + ").")
+                    .with(
+                            NextStep.manual(repair),
+                            NextStep.manual(
+                                    "Only if neither the host nor the repository can be brought back, start with an empty volume."
+                                            + describeEmptyStarts(context, volume)),
+                            startEmpty(context, volume));
+        }
         return restore(
                 VolumeWarnings.LOST_VOLUME_RESTORED, context, volume, loss, " Later writes are missing from it.");
+    }
+
+    /**
+     * Returns whether a repository could not be read although it should have been. Without a manager, or before the plan
+     * has mounted it, only the apply can read it.
+     */
+    private static boolean isRepositoryMissing(PlanContext context, Address volume) {
+        Entries backup = context.spec(volume.as(Kinds.BACKUP)).orElse(Entries.NONE);
+        boolean hasManager = context.desiredAddresses(Kinds.NODE).stream()
+                .anyMatch(node -> context.observed(node) instanceof Observed.Present
+                        && context.reachability(node.host()).engineAnswers()
+                        && NodeSpec.desired(context, node).isManager());
+        boolean awaitsMount = context.desiredAddresses(Kinds.MOUNT).stream()
+                .filter(mount -> !(context.change(mount) instanceof Change.NoOp))
+                .flatMap(mount -> context.spec(mount).stream())
+                .anyMatch(mount -> BackupRepository.isUnder(backup, mount));
+        return VolumeSurvey.of(context).failures().containsKey(volume)
+                && (BackupRepository.isOnHost(backup, context) || (hasManager && !awaitsMount));
+    }
+
+    /** Says what {@code -lost} does to the volumes of a host that does not answer. */
+    static String describeGivingUp(PlanContext context, Address host) {
+        List<Address> implied = context.desiredAddresses(Kinds.VOLUME).stream()
+                .filter(volume -> context.spec(volume.as(Kinds.BACKUP)).isEmpty())
+                .filter(volume -> LocalVolumeSpec.before(context, volume)
+                        .filter(before ->
+                                before.implied() && before.hostAddress().equals(host))
+                        .isPresent())
+                .toList();
+        return (implied.isEmpty() ? "" : " That starts " + listAll(implied) + " empty.")
+                + " For a volume with backups, the plan then offers the newest one.";
+    }
+
+    /** Names every volume that {@link #startEmpty} empties, including the implied ones that need no flag of their own. */
+    private static String describeEmptyStarts(PlanContext context, Address volume) {
+        List<Address> empty = context.addresses(Kinds.VOLUME).stream()
+                .filter(other -> needsReplaceFlag(context, other, volume)
+                        || (lostHolder(context, other).isPresent() && context.change(other) instanceof Change.Replace))
+                .toList();
+        return empty.size() == 1 ? "" : " The next command starts " + listAll(empty) + " empty.";
+    }
+
+    private static String listAll(List<Address> volumes) {
+        return Wording.list(volumes.stream().map(Address::toString).toList(), volumes.size());
+    }
+
+    private static boolean needsReplaceFlag(PlanContext context, Address other, Address refused) {
+        return other.equals(refused)
+                || context.isReplacementRequested(other)
+                || (lostHolder(context, other).isPresent() && hasNothingToRestore(context, other));
     }
 
     /** Returns the host of a volume's data, if {@code -lost} names it. */
@@ -144,6 +218,7 @@ final class RestoreDiagnostics {
     private static Diagnostic lostForGood(String detail, Address volume, PlanContext context) {
         List<Snapshot> snapshots = VolumeSurvey.of(context).ownSnapshots(volume);
         String advice = "Unless the host can be brought back, start with an empty volume."
+                + describeEmptyStarts(context, volume)
                 + (snapshots.isEmpty() ? "" : " `skep volume restore` with -snapshot can then fill it.");
         return Diagnostic.error("Volume is lost", detail + Snapshot.describePassedOver(snapshots))
                 .with(NextStep.manual(advice), startEmpty(context, volume));
@@ -162,9 +237,7 @@ final class RestoreDiagnostics {
             }
         }
         context.addresses(Kinds.VOLUME).stream()
-                .filter(other -> other.equals(volume)
-                        || context.isReplacementRequested(other)
-                        || (lostHolder(context, other).isPresent() && hasNothingToRestore(context, other)))
+                .filter(other -> needsReplaceFlag(context, other, volume))
                 .forEach(empty -> words.add("-replace=" + empty));
         return NextStep.skep(words.toArray(String[]::new));
     }
@@ -175,7 +248,9 @@ final class RestoreDiagnostics {
                 && survey.newestSnapshot(volume).isEmpty();
         return context.change(volume) instanceof Change.Update
                 && VolumeRoutes.isLost(context, volume)
-                && (context.spec(volume.as(Kinds.BACKUP)).isEmpty() || hasNoSnapshot);
+                && (context.spec(volume.as(Kinds.BACKUP)).isEmpty()
+                        || hasNoSnapshot
+                        || isRepositoryMissing(context, volume));
     }
 
     /**
@@ -186,7 +261,8 @@ final class RestoreDiagnostics {
         String found =
                 context.describe(volume) + " is new, but its repository has snapshots of an earlier volume " + name;
         Address backup = volume.as(Kinds.BACKUP);
-        if (context.change(volume) instanceof Change.Create
+        boolean startsEmptyUnasked = EarlierData.isNew(context, volume);
+        if (startsEmptyUnasked
                 && context.location(backup).isPresent()
                 && context.spec(backup).isEmpty()) {
             return Optional.of(VolumeWarnings.REPOSITORY_NOT_CHECKED
@@ -203,12 +279,19 @@ final class RestoreDiagnostics {
             return Optional.empty();
         }
         String others = survey.newestSnapshot(volume).isPresent() ? "" : " None of them is good.";
-        return Optional.of(VolumeWarnings.SNAPSHOTS_NOT_RESTORED
-                .about(
-                        volume,
-                        found + "." + others
-                                + Snapshot.describePassedOver(survey.ownSnapshots(volume))
-                                + " skep keeps them, but the first backup of the new volume becomes the newest.")
+        Diagnostic warning = VolumeWarnings.SNAPSHOTS_NOT_RESTORED.about(
+                volume,
+                found + "." + others + Snapshot.describePassedOver(survey.ownSnapshots(volume))
+                        + " skep keeps them, but the first backup of the new volume becomes the newest.");
+        if (startsEmptyUnasked) {
+            Snapshot newest = survey.ownSnapshots(volume).stream()
+                    .filter(Snapshot::hasFiles)
+                    .toList()
+                    .getLast();
+            return Optional.of(
+                    warning.withHint("To use the newest anyway, " + EarlierData.restoreAdvice(volume, name, newest)));
+        }
+        return Optional.of(warning.withoutRefusal()
                 .withHint("To use one, run `skep volume snapshots " + name
                         + "` after this apply, and restore it with -snapshot."));
     }

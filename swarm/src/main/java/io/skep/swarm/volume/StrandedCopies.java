@@ -186,12 +186,17 @@ public final class StrandedCopies implements OrderRule {
         String fate = DeclaredVolumeType.losesMachine(context, copy.host())
                 ? "It is deleted with the machine."
                 : "It stays on the server with its running keeper container, and skep no longer lists it.";
-        return VolumeWarnings.STRANDED_COPY_LEAVES
+        Diagnostic warning = VolumeWarnings.STRANDED_COPY_LEAVES
                 .about(
                         copy.host(),
                         copy.host().label() + " has the stranded copy " + copy.name()
                                 + ", which may have writes that volume " + copy.volume() + " lacks. " + fate)
                 .withHint("First save what you need from it, and run: skep volume erase " + copy.name());
+        boolean isAskedFor =
+                context.erasesVolumes() || context.desiredAddresses(Kinds.NODE).isEmpty();
+        return DeclaredVolumeType.losesMachine(context, copy.host()) && !isAskedFor
+                ? warning
+                : warning.withoutRefusal();
     }
 
     private static void order(StepGraph graph, PlanContext context, Node setAside, Address host) {

@@ -17,11 +17,11 @@ import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
+import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,13 +41,18 @@ public final class VolumeChecks implements PlanCheck {
             Optional<LocalVolumeSpec> before = LocalVolumeSpec.before(context, volume);
             Change change = context.change(volume);
             if (change instanceof Change.Delete) {
-                before.ifPresent(spec -> checkRemoval(context, volume, spec, desired, found));
+                before.ifPresent(spec -> checkRemoval(context, volume, spec, found));
             } else if (change instanceof Change.Forget) {
                 before.filter(_ -> context.observed(volume) instanceof Observed.Present)
                         .ifPresent(spec -> found.add(describeForgetting(context, volume, spec)));
+            } else if (change instanceof Change.Replace replace && before.isEmpty()) {
+                checkClusterVolume(context, replace).ifPresent(found::add);
             } else if (desired.containsKey(volume) && !(change instanceof Change.Replace)) {
                 checkKept(context, volume, before, Objects.requireNonNull(desired.get(volume)), found);
                 RestoreDiagnostics.ofDump(context, volume).ifPresent(found::add);
+            } else if (desired.containsKey(volume) && VolumeRoutes.isLost(context, volume)) {
+                EarlierData.describeUnusedCopy(context, volume, Objects.requireNonNull(desired.get(volume)))
+                        .ifPresent(found::add);
             }
         }
         VolumeRoutes routes = new VolumeRoutes(context);
@@ -56,28 +61,30 @@ public final class VolumeChecks implements PlanCheck {
         return found;
     }
 
-    private static void checkRemoval(
-            PlanContext context,
-            Address volume,
-            LocalVolumeSpec before,
-            Map<Address, LocalVolumeSpec> desired,
-            List<Diagnostic> found) {
-        Optional<Address> successor = desired.entrySet().stream()
-                .filter(other -> other.getValue().name().equals(before.name()))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        if (successor.isPresent()) {
-            found.add(error(
-                    "Volume has a new address",
-                    "This plan would remove " + volume + ", whose name " + successor.get() + " has too.",
-                    "To keep the data, add the block moved { from = " + volume.reference() + "  to = "
-                            + successor.get().reference() + " }."));
-            return;
+    private static Optional<Diagnostic> checkClusterVolume(PlanContext context, Change.Replace replace) {
+        Address volume = replace.address();
+        if (context.isReplacementRequested(volume) || !(context.observed(volume) instanceof Observed.Present)) {
+            return Optional.empty();
         }
-        EarlierData.describeRenaming(context, volume, before).ifPresent(found::add);
+        return Optional.of(VolumeWarnings.VOLUME_REPLACED
+                .about(
+                        volume,
+                        context.describe(volume)
+                                + " cannot be changed in place, so this plan would replace it with an empty volume.")
+                .withHint("Undo the edit, or add a second volume block and copy the data. To start empty, add -replace="
+                        + Command.quote(volume.toString()) + "."));
+    }
+
+    private static void checkRemoval(
+            PlanContext context, Address volume, LocalVolumeSpec before, List<Diagnostic> found) {
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-            if (LocalVolumeSpec.mountedBy(ServiceSpec.of(context.spec(service).orElse(Entries.NONE)))
-                    .contains(before.name())) {
+            ServiceSpec spec = ServiceSpec.of(context.spec(service).orElse(Entries.NONE));
+            boolean isNeeded = before.implied()
+                    ? DeclaredVolumeType.losesMachine(context, before.hostAddress())
+                            && LocalVolumes.writtenBy(spec).stream()
+                                    .anyMatch(mount -> mount.source().is(before.name()))
+                    : LocalVolumeSpec.mountedBy(spec).contains(before.name());
+            if (isNeeded) {
                 found.add(error(
                         "Volume is still in use",
                         "This plan would remove " + volume + ", but " + context.describe(service)
@@ -101,12 +108,15 @@ public final class VolumeChecks implements PlanCheck {
                 .about(
                         volume,
                         "The data of " + volume + " stays on "
-                                + before.hostAddress().label() + ", but nothing keeps the services that mount it there."
+                                + before.hostAddress().label() + ", but skep no longer moves or protects it."
                                 + (backedUp
                                         ? " Its backup timer stays too, and fails if this plan uninstalls restic."
                                         : ""))
-                .withHint("Give those services constraints = [\"node.hostname==NAME\"]."
-                        + (backedUp ? " To end the backups, remove the backup block and apply that first." : ""));
+                .withHint(
+                        "skep keeps a service with one task on that host. Give any other that mounts the volume a host."
+                                + (backedUp
+                                        ? " To end the backups, remove the backup block and apply that first."
+                                        : ""));
     }
 
     /**
@@ -129,7 +139,9 @@ public final class VolumeChecks implements PlanCheck {
             List<Diagnostic> found) {
         boolean changes = !(context.change(volume) instanceof Change.NoOp);
         if (observed.isEmpty() || observed.get().status() == Status.UNDECLARED) {
-            checkOtherHosts(context, volume, after, observed.isPresent(), found);
+            if (!after.implied()) {
+                checkOtherHosts(context, volume, after, observed.isPresent(), found);
+            }
             if (EarlierData.returningCopy(context, volume).isEmpty()) {
                 RestoreDiagnostics.ofNewVolume(context, volume, after.name()).ifPresent(found::add);
             }
@@ -159,7 +171,7 @@ public final class VolumeChecks implements PlanCheck {
                             ? LockedOutException.ADVICE
                             : "Bring " + holder + " back online. If it is lost, add "
                                     + Command.quote(PlanOptions.lostOption(before.hostAddress()))
-                                    + ". The plan then offers the newest backup."));
+                                    + "." + RestoreDiagnostics.describeGivingUp(context, before.hostAddress())));
         } else if (VolumeRoutes.leaves(context, before.hostAddress()) && !changes) {
             found.add(error(
                     "Volume would be lost with its host",

@@ -43,7 +43,9 @@ final class VolumeServices {
                     return;
                 } else if (routes.groupOf(volume).legs().stream().anyMatch(VolumeRoutes.Leg::moves)) {
                     checkConstraints(context, address, service, volume, spec).ifPresent(found::add);
-                } else if (context.observed(volume) instanceof Observed.Absent && !context.isStored(volume)) {
+                } else if (context.observed(volume) instanceof Observed.Absent
+                        && !context.isStored(volume)
+                        && !spec.implied()) {
                     checkTasks(context, address, volume, spec).ifPresent(found::add);
                 }
             });
@@ -76,6 +78,7 @@ final class VolumeServices {
             boolean planned = !(context.change(address) instanceof Change.NoOp)
                     || context.lifecycle(address).ignores("constraints");
             if (planned
+                    && !context.isHeld(address)
                     && mounted.contains(spec.name())
                     && !(service.rawConstraints() instanceof Value.Later)
                     && !service.constraints().contains(LocalVolumeSpec.constraint(spec.name()))) {
@@ -187,7 +190,8 @@ final class VolumeServices {
                                 .withHint("To keep the data on " + host.label() + " and give up the copy on "
                                         + before.hostAddress().label() + ", set host = " + host
                                         + " in the volume's block, and apply with -replace="
-                                        + Command.quote(volume.toString()) + ".")));
+                                        + Command.quote(volume.toString()) + ".")))
+                .map(warning -> context.change(address) instanceof Change.NoOp ? warning.withoutRefusal() : warning);
     }
 
     /** Returns a host other than the volume's on which the service has a task that mounts a volume of that name. */

@@ -12,6 +12,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
@@ -70,7 +71,17 @@ public record VolumeSurvey(
             };
             if (after.isPresent()) {
                 survey.measure(context, after.get().name(), scope.parallelism());
-                survey.listSnapshots(context, change.address(), scope.desired().apply(Kinds.BACKUP));
+                survey.listSnapshots(context, change, scope);
+            } else if (change instanceof Change.Replace replace
+                    && replace.address().is(Kinds.VOLUME)
+                    && context.observed(replace.address()) instanceof Observed.Present present) {
+                // A lost volume that starts empty may have an old copy on another host.
+                Optional<LocalVolumeSpec> lost = LocalVolumeSpec.ifLocal(present.values())
+                        .filter(before ->
+                                Set.of(Status.LOST, Status.UNREACHABLE).contains(before.status()));
+                if (lost.isPresent()) {
+                    survey.measure(context, lost.get().name(), scope.parallelism());
+                }
             }
         }
         return survey.hosts.isEmpty() ? Optional.empty() : Optional.of(survey);
@@ -102,15 +113,18 @@ public record VolumeSurvey(
      * Lists the snapshots of a volume that has backups, unless a host has a complete copy and so
      * nothing is restored.
      */
-    private void listSnapshots(ReadContext context, Address volume, Map<Address, Entries> backups)
-            throws InterruptedException {
-        Entries backup = backups.get(volume.as(Kinds.BACKUP));
+    private void listSnapshots(ReadContext context, Change change, SurveyScope scope) throws InterruptedException {
+        Address volume = change.address();
+        Entries backup = scope.desired().apply(Kinds.BACKUP).get(volume.as(Kinds.BACKUP));
         if (backup != null
                 && !(context.observed(volume) instanceof Observed.Present present
                         && Set.of(Status.ACTIVE, Status.INACTIVE, Status.OUTDATED)
                                 .contains(LocalVolumeSpec.of(present.values()).status()))) {
             try {
-                snapshots.put(volume, VolumeSnapshots.list(context, volume, BackupSpec.of(backup)));
+                boolean isOnHost = change instanceof Change.Update
+                        && BackupRepository.isOnHost(
+                                backup, scope.desired().apply(Kinds.MOUNT).values());
+                snapshots.put(volume, VolumeSnapshots.list(context, volume, BackupSpec.of(backup), isOnHost));
             } catch (RemoteException e) {
                 failures.put(volume, ErrorText.of(e));
             }

@@ -13,6 +13,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
@@ -37,6 +38,17 @@ public class VolumeType extends SwarmObjectType<SwarmVolume> implements Rehearsa
 
     public VolumeType() {
         super(Kinds.VOLUME, VolumeSpec.SCHEMA, SwarmVolume.ID);
+    }
+
+    /** Only a local volume has a name of its own. That of a cluster volume follows from its address. */
+    @Override
+    public Optional<String> identity(Entries spec) {
+        return Values.textOf(spec, "name");
+    }
+
+    @Override
+    public List<String> companionKinds() {
+        return List.of(Kinds.BACKUP);
     }
 
     @Override

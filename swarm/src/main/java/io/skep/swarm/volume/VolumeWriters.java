@@ -9,6 +9,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.service.database.WriteAheadLogs;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
@@ -18,22 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Warns of three ways in which a service can endanger the data in its declared volumes:
- *
- * <ul>
- *   <li>With the order {@code start-first}, the old and the new task write to a volume at once.
- *   <li>Several replicas write to a volume at once.
- *   <li>The service writes to several volumes, whose snapshots are taken at different moments.
- * </ul>
- */
+/** Checks the backups of a service that writes to several volumes, whose snapshots are taken at different moments. */
 public final class VolumeWriters implements PlanCheck {
-
-    /** Returns whether an update or a rollback starts a task while the one that it replaces can write to a declared volume. */
-    public static boolean overlap(Entries service) {
-        return !written(ServiceSpec.of(service)).isEmpty()
-                && !startingFirst(service).isEmpty();
-    }
 
     private static List<String> written(ServiceSpec service) {
         List<String> declared = LocalVolumeSpec.declaredIn(service);
@@ -42,14 +29,6 @@ public final class VolumeWriters implements PlanCheck {
                 .flatMap(mount -> mount.source().known().stream())
                 .filter(declared::contains)
                 .distinct()
-                .toList();
-    }
-
-    private static List<String> startingFirst(Entries service) {
-        ServiceSpec spec = ServiceSpec.of(service);
-        return Stream.of(Map.entry("update", spec.update()), Map.entry("rollback", spec.rollback()))
-                .filter(block -> block.getValue().startsFirst())
-                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -62,38 +41,37 @@ public final class VolumeWriters implements PlanCheck {
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
             Entries spec = context.spec(address).orElse(Entries.NONE);
             ServiceSpec service = ServiceSpec.of(spec);
-            String risk = " write to the volume " + String.join(" and ", written(service))
-                    + " at once. That corrupts a database.";
-            if (overlap(spec)) {
-                String blocks = String.join(" and ", startingFirst(spec));
-                warnings.add(VolumeWarnings.START_FIRST
-                        .about(
-                                withVolumes(context, address, service),
-                                context.describe(address) + " has the " + blocks
-                                        + " order \"start-first\", so the old and the new task" + risk)
-                        .withHint("Set the " + blocks + " order to \"stop-first\", or make the mount read-only."));
-            }
-            warnOfSeparateBackups(context, address, service).ifPresent(warnings::add);
-            // Some services are made to share their files, so only the plan that brings this about says so.
-            if (hasSeveralWriters(service)
-                    && !(context.change(address) instanceof Change.NoOp)
-                    && !hasSeveralWriters(VolumeRoutes.running(context, address))) {
-                warnings.add(VolumeWarnings.SHARED_BY_REPLICAS
-                        .about(
-                                withVolumes(context, address, service),
-                                "The " + service.replicas().get() + " replicas of " + context.describe(address)
-                                        + " run on one host, and" + risk)
-                        .withHint("Unless the service is made to share its files, set replicas = 1."));
-            }
+            refuseBackupWithoutLog(context, address, service)
+                    .or(() -> warnOfSeparateBackups(context, address, service))
+                    .ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    private static Optional<Diagnostic> refuseBackupWithoutLog(
+            PlanContext context, Address address, ServiceSpec service) {
+        return WriteAheadLogs.volumeWithoutLog(service)
+                .flatMap(volume -> context.desiredAddresses(Kinds.BACKUP).stream()
+                        .filter(backup -> specOf(context, backup).volume().equals(volume))
+                        .filter(backup -> specOf(context, backup).command().isEmpty())
+                        .findFirst())
+                .map(backup -> {
+                    Diagnostic hazard = VolumeWarnings.BACKUP_WITHOUT_LOG.about(
+                            List.of(backup, backup.as(Kinds.VOLUME), address),
+                            context.describe(address) + " keeps its write-ahead log outside the volume of " + backup
+                                    + ", so the database could not start from a snapshot.");
+                    boolean isNew =
+                            Stream.of(backup, address).anyMatch(each -> context.change(each) instanceof Change.Create);
+                    return isNew ? hazard : hazard.withoutRefusal();
+                });
     }
 
     /** Independent files may well be in several volumes, so only a plan that changes the service or a backup says so. */
     private static Optional<Diagnostic> warnOfSeparateBackups(
             PlanContext context, Address address, ServiceSpec service) {
         List<Address> backups = context.desiredAddresses(Kinds.BACKUP).stream()
-                .filter(backup -> written(service).contains(volumeOf(context, backup)))
+                .filter(backup ->
+                        written(service).contains(specOf(context, backup).volume()))
                 .toList();
         boolean isUnchanged = Stream.concat(Stream.of(address), backups.stream())
                 .allMatch(each -> context.change(each) instanceof Change.NoOp);
@@ -109,8 +87,8 @@ public final class VolumeWriters implements PlanCheck {
                 .withHint("Keep a database and its write-ahead log in one volume, or back up a dump."));
     }
 
-    private static String volumeOf(PlanContext context, Address backup) {
-        return BackupSpec.of(context.spec(backup).orElse(Entries.NONE)).volume();
+    private static BackupSpec specOf(PlanContext context, Address backup) {
+        return BackupSpec.of(context.spec(backup).orElse(Entries.NONE));
     }
 
     /** Returns a service and the declared volumes that it writes to. */
@@ -119,11 +97,5 @@ public final class VolumeWriters implements PlanCheck {
                 .filter(volume -> written(service).contains(volume.getValue().name()))
                 .map(Map.Entry::getKey);
         return Stream.concat(Stream.of(address), volumes).toList();
-    }
-
-    private static boolean hasSeveralWriters(ServiceSpec service) {
-        return service.knownReplicas().orElse(1L) > 1
-                && !service.maxPerNode().mayBe(1L)
-                && !written(service).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package io.skep.swarm.volume;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.model.order.StepGraph.Node;
@@ -17,6 +18,7 @@ import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.volume.copy.ReleaseVolume;
 import io.skep.swarm.volume.copy.RemoveLocalVolume;
 import io.skep.swarm.volume.copy.RestoreVolume;
 import io.skep.swarm.volume.copy.RetireVolume;
@@ -109,6 +111,13 @@ public final class VolumesAroundHosts implements OrderRule {
      */
     private static void orderRemoval(StepGraph graph, PlanContext context, Address volume) {
         List<Node> steps = graph.steps(volume);
+        if (!steps.isEmpty() && steps.getFirst().step() instanceof ReleaseVolume release) {
+            context.addresses(Kinds.SERVICE).stream()
+                    .filter(service -> LocalVolumeSpec.mountedBy(VolumeRoutes.running(context, service))
+                            .contains(release.name()))
+                    .flatMap(service -> graph.steps(service).stream())
+                    .forEach(step -> graph.prefer(steps.getFirst(), step));
+        }
         Optional<String> removed = steps.stream()
                 .filter(node -> !(node.step() instanceof FenceNode))
                 .findFirst()
@@ -157,8 +166,26 @@ public final class VolumesAroundHosts implements OrderRule {
                 edges.add(new Edge(step, leading.get(index), /* needed= */ true));
             }
             edges.addAll(edgesOfLoad(steps, step));
+            edges.addAll(edgesOfSetup(steps, context, routes, group.legs().get(index), step));
+            // A new volume may find its old copy on these hosts, and then moves it.
+            EarlierData.search(context, volume).searched().stream()
+                    .flatMap(host -> resourcesOf(context, host).stream())
+                    .filter(resource -> context.change(resource) instanceof Change.Create)
+                    .flatMap(resource -> steps.of(resource).stream())
+                    .forEach(earlier -> edges.add(new Edge(step, earlier, /* needed= */ false)));
         }
         return edges;
+    }
+
+    /** The steps that prepare the hosts of a leg come directly before its step, and need those hosts as well. */
+    private static List<Edge> edgesOfSetup(
+            Steps steps, PlanContext context, VolumeRoutes routes, VolumeRoutes.Leg leg, Node step) {
+        List<Node> own = steps.of(step.step().address());
+        return own.subList(0, own.indexOf(step)).reversed().stream()
+                .takeWhile(earlier -> earlier.step() instanceof Step.Harmless
+                        && earlier.step().target().is(Kinds.HOST))
+                .flatMap(setup -> edgesOfLeg(steps, context, routes, leg, setup).stream())
+                .toList();
     }
 
     /** A restore that loads a dump needs the values of its container that are not known yet. Its image may be on the host already. */

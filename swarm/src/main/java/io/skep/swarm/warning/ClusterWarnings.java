@@ -30,41 +30,25 @@ public final class ClusterWarnings {
             "Bring the silent node back first, or accept the warning if the other nodes can carry the load.");
 
     public static final WarningType ONLY_MANAGER_LOCKED = WarningType.hazard(
-            Risk.LOCKOUT,
-            "only-manager-locked",
-            "The only manager's engine may restart",
-            "The swarm has `autolock` and one manager. That manager is locked after its engine restarts,"
-                    + " and no other manager can supply the unlock key. skep leaves the engine alone unless it has"
-                    + " the key.",
-            "Before the apply, set `SKEP_UNLOCK_KEY` to the output of `docker swarm unlock-key -q` on"
-                    + " that host. If the apply is killed meanwhile, run `skep swarm unlock` and apply again.");
+                    Risk.LOCKOUT,
+                    "only-manager-locked",
+                    "The only manager's engine may restart",
+                    "The swarm has `autolock` and one manager. That manager is locked after its engine restarts,"
+                            + " and no other manager can supply the unlock key. skep leaves the engine alone unless it has"
+                            + " the key.",
+                    "Before the apply, set `SKEP_UNLOCK_KEY` to the output of `docker swarm unlock-key -q` on"
+                            + " that host. If the apply is killed meanwhile, run `skep swarm unlock` and apply again.")
+            .withoutRefusal();
 
     public static final WarningType ALL_MANAGERS_LOCKED = WarningType.hazard(
                     Risk.LOCKOUT,
                     "all-managers-locked",
                     "All managers will be locked",
                     "The swarm has `autolock`, and `skep stop -all` powers off every manager. They start locked, and none"
-                            + " of them can supply the unlock key. Without a copy of that key, the swarm is lost.",
+                            + " of them can supply the unlock key. skep's own copy may be missing or out of date, and without"
+                            + " the key, the swarm is lost.",
                     "First store the output of `docker swarm unlock-key -q` on a manager, and set `SKEP_UNLOCK_KEY` to it."
                             + " After `skep start -all`, run `skep swarm unlock`.")
-            .outsidePlans();
-
-    public static final WarningType NEW_UNLOCK_KEY = WarningType.hazard(
-            Risk.LOCKOUT,
-            "new-unlock-key",
-            "There will be a new unlock key",
-            "The plan turns `autolock` on or rotates the unlock key. skep never stores or prints that"
-                    + " key. If all managers restart, as after a power cut, the swarm is lost without it.",
-            "After the apply, run `docker swarm unlock-key` on a manager and store the key safely.");
-
-    public static final WarningType SAVE_UNLOCK_KEY = WarningType.hazard(
-                    Risk.LOCKOUT,
-                    "save-unlock-key",
-                    "Save the new unlock key",
-                    "The apply has created an unlock key, or may have done so before it failed. An earlier key no"
-                            + " longer works, and skep keeps no copy. If all managers restart, as after a power cut, the"
-                            + " swarm is lost without it.",
-                    "Run `docker swarm unlock-key` on a manager now, and store the key safely.")
             .outsidePlans();
 
     public static final WarningType SWARM_RECREATED = WarningType.hazard(
@@ -74,7 +58,7 @@ public final class ClusterWarnings {
             "No manager responds, and the plan replaces the host of the only manager. skep then"
                     + " initializes a new swarm. Secrets, configs and services that the topology does not declare"
                     + " are lost.",
-            "To keep them, bring the manager back or restore a backup with `skep swarm restore`.");
+            "To keep them, bring the manager back or restore a backup with `skep swarm restore`. With `-replace` or `-lost` for that host, the run needs no further consent.");
 
     public static final WarningType DESTROY_INTERRUPTED = WarningType.hazard(
             Risk.OUTAGE,
@@ -137,7 +121,7 @@ public final class ClusterWarnings {
                     + " changes separately.");
 
     public static final WarningType LEGACY_SWARM_WITHOUT_TLS = WarningType.hazard(
-            Risk.OUTAGE,
+            Risk.FAILURE,
             "legacy-swarm-without-tls",
             "Engine has no remote access",
             "The manager of a legacy swarm connects to each engine over TLS. This engine has no `tls`"
@@ -145,7 +129,8 @@ public final class ClusterWarnings {
             "Add `tls { listen = \"0.0.0.0:2376\" }` to the `engine` block. Accept the warning if TLS is"
                     + " configured outside skep.");
 
-    public static final WarningType NETWORK_SETTINGS_IGNORED = WarningType.notice(
+    public static final WarningType NETWORK_SETTINGS_IGNORED = WarningType.hazard(
+            Risk.FAILURE,
             "network-settings-ignored",
             "Network settings have no effect",
             "Drivers such as `macvlan` and `bridge` take their settings from each node. A swarm drops the"

@@ -6,15 +6,16 @@ import io.skep.plans.warning.WarningType;
 /** The warnings about services and their images. */
 public final class ServiceWarnings {
     public static final WarningType NO_SUITABLE_NODE = WarningType.hazard(
-            Risk.OUTAGE,
-            "no-suitable-node",
-            "Tasks will have no node",
-            "After the plan, the nodes cannot run all the tasks of a service. Those tasks stay pending, and a"
-                    + " global service gets none. An existing server keeps its own hostname, whatever the topology calls it. A"
-                    + " service that is constrained to the host name of a server that the plan lets go of runs again"
-                    + " only on a node of the same name.",
-            "Compare the service's constraints, platforms, host-mode ports, reservations and"
-                    + " `max_per_node` with the nodes' labels, roles, availability and size.");
+                    Risk.OUTAGE,
+                    "no-suitable-node",
+                    "Tasks will have no node",
+                    "After the plan, the nodes cannot run all the tasks of a service. Those tasks stay pending, and a"
+                            + " global service gets none. An existing server keeps its own hostname, whatever the topology calls it. A"
+                            + " service that is constrained to the host name of a server that the plan lets go of runs again"
+                            + " only on a node of the same name.",
+                    "Compare the service's constraints, platforms, host-mode ports, reservations and"
+                            + " `max_per_node` with the nodes' labels, roles, availability and size.")
+            .refusing();
 
     public static final WarningType UPSTREAM_UNREACHABLE = WarningType.hazard(
             Risk.OUTAGE,
@@ -91,20 +92,22 @@ public final class ServiceWarnings {
             Risk.DATA,
             "local-data-lost",
             "A volume's data may be lost",
-            "The plan removes or replaces a host on which a service may have stored data, in a local"
-                    + " volume or a bind mount. That data goes with the host.",
-            "Back up the data before you apply. Accept the warning if the service can do without it, as"
-                    + " with a cache.");
+            "The plan deletes a machine on which a service may have data that skep cannot move: in a bind mount, or in a"
+                    + " volume of which each node has its own. Data that the service only reads refuses nothing, and neither does the removal of a"
+                    + " global service's node.",
+            "Keep the machine until you have copied the data off it. If the service can do without the data, list it in"
+                    + " `disposable_volumes`.");
 
     public static final WarningType MOUNT_REMOVED = WarningType.hazard(
-            Risk.DATA,
-            "mount-removed",
-            "Local volume data will be left behind",
-            "A service no longer mounts a local volume or a host's path, or may not, because the mount's"
-                    + " source is known only after apply. The data stays on its node, and the new tasks start"
-                    + " without it.",
-            "If the service still needs the data, keep the mount or copy the data first. To learn an"
-                    + " unknown source, apply the resource that gives it with `-target`.");
+                    Risk.DATA,
+                    "mount-removed",
+                    "Local volume data will be left behind",
+                    "A service no longer mounts a local volume or a host's path, or may not, because the mount's"
+                            + " source is known only after apply. The data stays on its node, and the new tasks start"
+                            + " without it.",
+                    "If the service still needs the data, keep the mount or copy the data first. To learn an"
+                            + " unknown source, apply the resource that gives it with `-target`.")
+            .withoutRefusal();
 
     public static final WarningType BIND_SOURCE_MISSING = WarningType.hazard(
             Risk.OUTAGE,
@@ -164,20 +167,20 @@ public final class ServiceWarnings {
             "first-start-variable-changed",
             "Database ignores the new value",
             "The images of PostgreSQL, MySQL, MariaDB, MongoDB, RabbitMQ and others read their password, user and"
-                    + " database name only when the data directory is empty. This service keeps its volume, so the"
-                    + " apply succeeds, the database keeps the old values, and clients that use the new ones are locked out.",
-            "Make the change in the running database first, as with `ALTER ROLE name PASSWORD '...'` in PostgreSQL,"
-                    + " and then apply. If the database already has the new value, go ahead.");
+                    + " database name only when the data directory is empty. This service keeps its files, so the"
+                    + " database would keep the old values, and lock out the clients that use the new ones.",
+            "Restore the deployed value. To change it, do so in the running database first, as with"
+                    + " `ALTER ROLE name PASSWORD '...'` in PostgreSQL, and then accept the warning for one run.");
 
     public static final WarningType POSTGRES_MAJOR_VERSION = WarningType.hazard(
-            Risk.OUTAGE,
+            Risk.DATA,
             "postgres-major-version",
             "PostgreSQL changes its major version",
-            "The image's tag names another major version of PostgreSQL, and the service keeps its volume. PostgreSQL"
-                    + " cannot read the files of another major version, so it does not start, or starts with an empty database.",
-            "Stop the database's clients, and save a dump with `pg_dumpall`. Give the new version a new volume,"
-                    + " with a second `volume` block, and load the dump there. `docs/guides/backups.md` has the commands."
-                    + " If you have already run `pg_upgrade` on the volume, go ahead.");
+            "A service would start PostgreSQL on the files of another major version. It cannot read them, so it would"
+                    + " not start, or start with an empty database.",
+            "Keep the version of the files. To upgrade, stop the database's clients, save a dump with `pg_dumpall`, give"
+                    + " the new version a new volume, and load the dump there. `docs/guides/backups.md` has the commands."
+                    + " Accept the warning only for an image that upgrades the files itself.");
 
     public static final WarningType IMAGE_NOT_RESOLVED = WarningType.hazard(
                     Risk.OUTAGE,
@@ -222,7 +225,8 @@ public final class ServiceWarnings {
                     "An image must be built, and the engine that builds it does not respond. The apply fails at"
                             + " the build unless the engine is back by then.",
                     "Start Docker Engine, or set `build_host` to build on one of the hosts.")
-            .outsidePlans();
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType BUILD_PRELOAD_MISSING = WarningType.hazard(
             Risk.FAILURE,
@@ -233,13 +237,24 @@ public final class ServiceWarnings {
             "Correct `preload`. If an `archive` block builds the file, refer to it as"
                     + " `archive.NAME.file`. Accept the warning if a hook creates it.");
 
-    public static final WarningType GIT_IN_BUILD_CONTEXT = WarningType.notice(
-            "git-in-build-context",
-            "Build context includes a repository",
-            "The build context includes a version control directory such as `.git`, and every file of the"
-                    + " context counts toward the image's tag. A command that changes no source, such as `git"
-                    + " status` or `git fetch`, therefore causes a build and a rollout.",
-            "List the directory in `.dockerignore`. Accept the warning if the build reads it.");
+    public static final WarningType SENSITIVE_BUILD_ARGUMENT = WarningType.hazard(
+            Risk.EXPOSURE,
+            "sensitive-build-argument",
+            "Build argument is sensitive",
+            "Docker records the build arguments in the image's history, where everyone who can inspect the image reads"
+                    + " them. A plan that gives an image a new sensitive argument, or a new value for one, is refused.",
+            "Move the value from `args` to `secrets`, and read it with `RUN --mount=type=secret,id=NAME`. If an image"
+                    + " was built with the value, change it.");
+
+    public static final WarningType SECRET_FILE_IN_IMAGE = WarningType.hazard(
+            Risk.EXPOSURE,
+            "secret-file-in-image",
+            "Image would contain the stack's secrets",
+            "A service's Dockerfile copies a file from which the stack takes variables or a secret, such as `.env`. The"
+                    + " image then has all of its values, also those of other services. skep cannot leave the file out by"
+                    + " itself, because the build may read it. Only an image's first build is refused.",
+            "List the file in `.dockerignore`. Give the service its values with `environment` or `env_file`, and the build"
+                    + " its values with `args` or `secrets`.");
 
     public static final WarningType SECRET_OR_CONFIG_MISSING = WarningType.hazard(
             Risk.FAILURE,
@@ -259,8 +274,11 @@ public final class ServiceWarnings {
             Risk.DATA,
             "older-image-on-volume",
             "An older image gets newer data",
-            "A rollback gives a service its earlier image, and leaves its declared volume as it is. A database may refuse files that a newer version has written, or damage them.",
-            "Leave the service as it is with `-exclude`, or restore the volume from a backup afterward.");
+            "A service would start MySQL, MariaDB, MongoDB or another database on files that a newer release series, or"
+                    + " another product, has written. The server would refuse those files, or damage them.",
+            "Keep the version of the files. To go back, save a dump, give the service a new volume, and load the dump"
+                    + " there. Accept the warning if you have restored the older files, or prepared the downgrade as the"
+                    + " database's manual says.");
 
     private ServiceWarnings() {}
 }

@@ -11,7 +11,7 @@ public final class StackWarnings {
             "Port is published on all addresses",
             "A Compose file limits a port to one host address, as in `127.0.0.1:5432:5432` or with `host_ip`. A"
                     + " swarm cannot do that. It publishes the port on all addresses, so everyone who can reach the node"
-                    + " can connect to it. If the address is a loopback address, skep refuses a plan that would newly publish"
+                    + " can connect to it. skep refuses a plan that would newly publish"
                     + " the port, unless a firewall closes it on every node or this warning is accepted.",
             "Remove the entry from `ports`. Services on the same network, such as a reverse proxy, reach each"
                     + " other without published ports. If the port is meant to be public, remove only the address. Accept"
@@ -21,10 +21,11 @@ public final class StackWarnings {
             Risk.EXPOSURE,
             "compose-isolation-ignored",
             "Service runs with less isolation",
-            "A Compose file confines a service in a way that a swarm does not support: with `network_mode:"
-                    + " none`, the network of another container such as a VPN client, a `runtime`, or an AppArmor profile"
-                    + " of its own. The service runs without that confinement.",
-            "To cut a service off, attach it only to a network with `internal: true`. Set a runtime as the"
+            "A Compose file confines a service in a way that a swarm does not support: with a `network_mode`"
+                    + " that names another container, such as a VPN client, or with a `runtime` or an AppArmor profile"
+                    + " of its own. The service runs without that confinement. `skep status` also names a service that"
+                    + " skep 0.7 or earlier deployed without its `network_mode: none` or `host`, until its next release.",
+            "To keep a service behind a proxy, attach it only to a network with `internal: true`. Set a runtime as the"
                     + " default of the engines. If the service needs the confinement and neither helps, run it outside the"
                     + " swarm.");
 
@@ -33,17 +34,17 @@ public final class StackWarnings {
             "compose-host-access-ignored",
             "Service gets no host access",
             "A Compose file gives a service access to its host that a swarm does not grant, with a key such as"
-                    + " `privileged`, `devices`, `gpus`, `pid` or `network_mode: host`. The service starts without that"
+                    + " `privileged`, `devices`, `gpus` or `pid`. The service starts without that"
                     + " access, and fails if it needs it.",
-            "Use `cap_add` for capabilities, generic resources for devices, and the external network `host` or"
-                    + " published ports for the network. If the service works without the access, remove the key.");
+            "Use `cap_add` for capabilities, and generic resources for devices. If the service works without the"
+                    + " access, remove the key.");
 
     public static final WarningType VOLUMES_FROM_IGNORED = WarningType.hazard(
             Risk.DATA,
             "volumes-from-ignored",
             "Service does not get its volumes",
             "A swarm does not support `volumes_from`. The service does not see the files of the other one, and"
-                    + " what it writes to those paths is lost with its task.",
+                    + " what it writes to those paths is lost with its task. A plan that creates such a service is refused.",
             "List the volumes under `volumes` in both services. Declare each in a `volume` block, which keeps"
                     + " both services on the volume's host.");
 
@@ -112,15 +113,6 @@ public final class StackWarnings {
             "Use the alternative that the warning names, or remove the key. Accept the warning if the file also"
                     + " serves `docker compose` and the service works without the setting.");
 
-    public static final WarningType PASSWORD_IN_CLEAR = WarningType.hazard(
-            Risk.EXPOSURE,
-            "compose-password-in-clear",
-            "Password cannot be hidden",
-            "A stack with an `adapt` block hides the variables that seem to be passwords. This one is not a literal"
-                    + " value alone on its line, or it is used where skep must interpret it, as in a name or a port.",
-            "Add the variable to the stack's `sensitive`, and the plan says what to change. If it is no password, set"
-                    + " it in the stack's `environment`, or accept the warning.");
-
     public static final WarningType DIFFERS_FROM_STACK_DEPLOY = WarningType.notice(
             "differs-from-stack-deploy",
             "Differs from docker stack deploy",
@@ -145,6 +137,15 @@ public final class StackWarnings {
                     + " password with a dollar sign, such as `tiger$lily9`.",
             "Set the variable. Write `${NAME:-}` if it may be empty, `${NAME:?why}` to make it required, and"
                     + " `$$` for a literal dollar sign.");
+
+    public static final WarningType DEPLOYED_VALUE_LOST = WarningType.hazard(
+            Risk.DATA,
+            "deployed-value-lost",
+            "Deployed value would be lost",
+            "A service of a stack was deployed with a value from `.env`, an `env_file` or the shell, which is missing on"
+                    + " this machine, as in a fresh clone. The service would get an empty string or a default instead.",
+            "Copy the env file from where the stack was deployed, or set the variable. To clear a variable, or to use"
+                    + " its `${NAME:-default}`, set it to the empty string.");
 
     public static final WarningType ENV_FILE_MALFORMED = WarningType.notice(
             "env-file-malformed",
@@ -193,18 +194,19 @@ public final class StackWarnings {
             "container-shares-data",
             "Data is in use by a container",
             "A service will write to a volume or a bind mount that a running standalone container can write to,"
-                    + " as when a Compose project moves into the swarm. Two database servers on one directory corrupt it.",
-            "Unless they are made to share the data, remove the container before you apply, with `docker"
-                    + " compose down` or `docker rm -f`. Both keep a named volume, unless given `-v`.");
+                    + " as when a Compose project moves into the swarm. A stopped one counts if it has `restart: always`."
+                    + " Two database servers on one directory corrupt it.",
+            "Stop the container, with `docker update --restart=no` and `docker stop`. Remove it only after a service has"
+                    + " taken over its anonymous volumes. Accept the warning if both are made to share the data.");
 
     public static final WarningType VOLUME_LEFT_BEHIND = WarningType.hazard(
                     Risk.DATA,
                     "compose-volume-left-behind",
                     "Service does not get its container's files",
                     "A Compose project moves into the swarm, and one of its containers has an anonymous volume that the new"
-                            + " service does not mount. Once the container is gone, a prune erases that volume.",
-                    "Declare the volume under its generated name, with the lines that the plan prints. If you do not need"
-                            + " its files, just remove the container.")
+                            + " service does not mount. Once the container is gone, a prune erases that volume. Or the project had another name than the stack, so that its named volumes do too.",
+                    "Give a named volume its present `name` in the Compose file. Declare an anonymous one under its generated name, with the lines that the plan prints. If you do not need"
+                            + " its files, remove it together with its container.")
             .outsidePlans();
 
     public static final WarningType PORT_NOT_PUBLISHED = WarningType.notice(
@@ -216,32 +218,35 @@ public final class StackWarnings {
                     + " and without an address, and let a `firewall` on each node keep it closed.");
 
     public static final WarningType CONTAINER_USES_PORT = WarningType.hazard(
-            Risk.OUTAGE,
-            "container-uses-port",
-            "Port is in use by a container",
-            "A service will publish a port that a running standalone container publishes on one of the nodes."
-                    + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
-                    + " skep refuses the plan if that leaves it no node.",
-            "Remove the container before you apply, or publish another port.");
+                    Risk.OUTAGE,
+                    "container-uses-port",
+                    "Port is in use by a container",
+                    "A service will publish a port that a running standalone container publishes on one of the nodes."
+                            + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
+                            + " skep refuses the plan if that leaves it no node.",
+                    "Stop the container before you apply, or publish another port.")
+            .refusing();
 
     public static final WarningType PROGRAM_USES_PORT = WarningType.hazard(
-            Risk.OUTAGE,
-            "program-uses-port",
-            "Port is in use by a program",
-            "A service will publish a port on which a program listens on one of the nodes."
-                    + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
-                    + " skep refuses the plan if that leaves it no node.",
-            "Stop the program before you apply, or publish another port. A `unit` block"
-                    + " with `running = false` stops a program in the same apply, if the service `depends_on` it.");
+                    Risk.OUTAGE,
+                    "program-uses-port",
+                    "Port is in use by a program",
+                    "A service will publish a port on which a program listens on one of the nodes."
+                            + " Only one of them gets the traffic there. In host mode, the task does not start there, and"
+                            + " skep refuses the plan if that leaves it no node.",
+                    "Stop the program before you apply, or publish another port. A `unit` block"
+                            + " with `running = false` stops a program in the same apply, if the service `depends_on` it.")
+            .refusing();
 
     public static final WarningType LOCAL_NETWORK_NAME = WarningType.hazard(
-            Risk.OUTAGE,
-            "local-network-same-name",
-            "A local network has the same name",
-            "A new swarm network has the name of a local network on a node, such as the `shop_default` of a"
-                    + " Compose project. Tasks on the new network cannot start on that node.",
-            "Remove the local network before you apply, with `docker compose down` or `docker network rm`, or"
-                    + " choose another name.");
+                    Risk.OUTAGE,
+                    "local-network-same-name",
+                    "A local network has the same name",
+                    "A new swarm network has the name of a local network on a node, such as the `shop_default` of a"
+                            + " Compose project. Tasks on the new network cannot start on that node.",
+                    "Stop the local network's containers and remove it with `docker network rm` before you apply, or"
+                            + " choose another name.")
+            .refusing();
 
     private StackWarnings() {}
 }

@@ -9,11 +9,11 @@ public final class VolumeWarnings {
                     Risk.DATA,
                     "local-data-left-behind",
                     "Local volume data may be left behind",
-                    "A task that uses a local volume or a bind mount may move to another node. A swarm moves tasks but"
-                            + " not their data, so the task starts without it. The data stays on the former node.",
-                    "Declare the volume in a `volume` block, or first constrain the service to the node that `skep ps`"
-                            + " shows. If the service is meant to move, copy the data first. Accept the warning for data that the"
-                            + " service can do without, such as a cache.")
+                    "A task may move to another node, away from data that skep does not carry: a bind mount, a volume of which each node has"
+                            + " its own, or one that no apply has tied the service to yet. The data stays on the former node. This refuses a run"
+                            + " only if the service has one task, and writes to that data.",
+                    "Run `skep apply` without the change first, which ties the service to its node. If the service is meant to move, copy the"
+                            + " data first. If it can do without the data, list that in `disposable_volumes`.")
             .outsidePlans();
 
     public static final WarningType OPTIONS_IGNORED = WarningType.hazard(
@@ -58,9 +58,9 @@ public final class VolumeWarnings {
             Risk.DATA,
             "start-first-on-volume",
             "Old and new task share a volume",
-            "A service that can write to a declared volume has the update or rollback order `start-first`, so"
-                    + " the old and the new task write to it at once. That corrupts a database, or any program that"
-                    + " expects to be the only writer.",
+            "A service whose task is the only one to write to a local volume or a bind mount has the update or rollback"
+                    + " order `start-first`, so the old and the new task write to it at once. That corrupts a database, or any"
+                    + " program that expects to be the only writer. A service that already runs that way is not refused.",
             "Use the order `stop-first`, or mount the volume read-only. Accept the warning if the service is"
                     + " made to share its files.");
 
@@ -68,9 +68,9 @@ public final class VolumeWarnings {
             Risk.DATA,
             "replicas-share-volume",
             "Replicas share a volume",
-            "The plan gives several replicas to a service that can write to a declared volume. They all run on"
-                    + " the volume's host and share its files. That corrupts a database, or any program that expects to be"
-                    + " the only writer.",
+            "The plan gives several replicas to a service that can write to a local volume or a bind mount. Those on"
+                    + " one host share its files. That corrupts a database, or any program that expects to be the only writer."
+                    + " The plan is refused only if the data has had a single writer, or if two services would run a database on the same files.",
             "Set `replicas = 1`, unless the service is made to share its files.");
 
     public static final WarningType SEPARATE_BACKUPS = WarningType.notice(
@@ -83,10 +83,18 @@ public final class VolumeWarnings {
                             + " independent.")
             .outsidePlans();
 
+    public static final WarningType BACKUP_WITHOUT_LOG = WarningType.hazard(
+            Risk.DATA,
+            "backup-without-log",
+            "Backup lacks the database's log",
+            "`POSTGRES_INITDB_WALDIR` puts PostgreSQL's write-ahead log outside the volume whose files are backed up."
+                    + " The database cannot start from those files without the log of the same moment.",
+            "Back up a dump, with `command` and `load`, or keep the log in the same volume.");
+
     public static final WarningType OLD_COPY_RETURNS = WarningType.notice(
             "old-copy-returns",
             "Volume gets its data back",
-            "The block of a removed volume is back, and its host has kept the data as an old copy. The plan"
+            "A volume that was removed or destroyed is back, and a node has kept the data as an old copy. The plan"
                     + " brings that copy back.",
             "To start with an empty volume instead, apply with `-replace` for the volume.");
 
@@ -95,15 +103,15 @@ public final class VolumeWarnings {
             "old-copy-not-used",
             "Old copy is not used",
             "A new or lost volume starts empty or from a snapshot, although a host has an old copy of it that"
-                    + " is newer than any good snapshot.",
-            "To use that data, run `skep volume restore` with `-copy` after the apply.");
+                    + " is newer than any good snapshot. The plan is refused only if that copy has the volume's last data, on a host that is no node.",
+            "Give that host a `swarm` block, and the plan brings the copy back. To use a copy from before a move, a restore or a replacement, run `skep volume restore` with `-copy` after the apply.");
 
     public static final WarningType STRANDED_COPY_LEAVES = WarningType.hazard(
             Risk.DATA,
             "stranded-copy-leaves",
             "Host leaves with a stranded copy",
             "The plan removes a host that was once given up, and that still has its own copy of a volume. The last"
-                    + " writes to that copy may exist nowhere else.",
+                    + " writes to that copy may exist nowhere else. The plan is refused if it deletes the machine, except in a destroy or with `-erase-volumes`.",
             "Save what you need, and run `skep volume erase` before the apply. On a server that has already left,"
                     + " remove the `skep-keeper` container that mounts the copy, and then the volume.");
 
@@ -114,16 +122,28 @@ public final class VolumeWarnings {
             "A new volume starts empty, but its repository has snapshots of another volume or topology. They"
                     + " may be this volume's data from before a renaming. skep does not restore them by itself, because"
                     + " another cluster may share the repository.",
-            "If they are its data, run `skep volume restore` with `-snapshot` after the apply.");
+            "If they are its data, apply with `-target` and `-replace` for the volume, and run `skep volume restore` with `-snapshot`. Then apply the rest.");
 
     public static final WarningType VOLUME_RENAMED = WarningType.hazard(
             Risk.DATA,
             "volume-renamed",
             "Volume seems to be renamed",
-            "The plan removes a volume, and mounts a new, empty one at the same path. The service starts"
-                    + " without its data.",
-            "To keep the data, set `name` in the new block to the former name, mount that name, and add a"
-                    + " `moved` block.");
+            "A service would start on an empty volume or directory, at a path where it or its predecessor had data. That follows from a new label for a `volume` block, a new key in a Compose file, a new `source`, or a move into a module.",
+            "Keep the volume's former name: as `name` in its block or in the Compose file, or as the mount's `source`. To start empty on purpose, declare the new volume in a second `volume` block and keep the first, or accept the warning.");
+
+    public static final WarningType VOLUME_REPLACED = WarningType.hazard(
+            Risk.DATA,
+            "volume-replaced",
+            "Edit would erase a cluster volume",
+            "Docker can update only the `availability` of a cluster volume. Any other edit deletes the volume with its data, and creates an empty one.",
+            "Undo the edit, or add a second `volume` block and copy the data. To start empty on purpose, apply with `-replace` for the volume.");
+
+    public static final WarningType DATA_NOT_MOUNTED = WarningType.hazard(
+            Risk.DATA,
+            "data-not-mounted",
+            "Service would not find its data",
+            "The plan drops a mount that holds a service's data, or gives it a target that no variable or argument of the service names. The service would start without that data. So would a database with another `PGDATA`, or Redis with a new append-only file.",
+            "Undo that edit. Accept the warning if the service no longer needs the data, or looks for it at the new path.");
 
     public static final WarningType REPOSITORY_NOT_CHECKED = WarningType.hazard(
                     Risk.DATA,
@@ -140,36 +160,34 @@ public final class VolumeWarnings {
             "Snapshots are not restored",
             "The repository of a new volume has snapshots of an earlier volume of that name, but none is"
                     + " restored: none is good, the host already has a Docker volume of that name, or you used `-replace`."
-                    + " skep keeps them, but the first backup of the new volume becomes the newest.",
-            "To use one, list them with `skep volume snapshots` after the apply, and run `skep volume restore`"
-                    + " with `-snapshot`.");
+                    + " Only the first of these refuses the plan. skep keeps the snapshots, but the first backup of the new volume becomes the newest.",
+            "To use one, apply with `-target` and `-replace` for the volume, and run `skep volume restore` with `-snapshot`. Then apply the rest.");
 
     public static final WarningType SNAPSHOTS_LEFT_BEHIND = WarningType.hazard(
+                    Risk.DATA,
+                    "snapshots-left-behind",
+                    "Snapshots stay in the former repository",
+                    "The plan changes the `repository` of a volume's backups, or moves a volume whose repository is a directory on its host. The former repository has good snapshots of"
+                            + " the volume, and the new one has none or cannot be read. Apply initializes a repository that does"
+                            + " not exist, and backs the volume up to it. A restore looks only there.",
+                    "Check the repository for a typo. To bring the earlier snapshots along, use `restic copy`.")
+            .withoutRefusal();
+
+    public static final WarningType SNAPSHOTS_LEAVE_WITH_HOST = WarningType.hazard(
             Risk.DATA,
-            "snapshots-left-behind",
-            "Snapshots stay in the former repository",
-            "The plan changes the `repository` of a volume's backups. The former repository has good snapshots of"
-                    + " the volume, and the new one has none or cannot be read. Apply initializes a repository that does"
-                    + " not exist, and a restore looks only there.",
-            "Check the repository for a typo. If it is right, run `skep volume backup` after the apply, or first"
-                    + " bring the snapshots along with `restic copy`.");
+            "snapshots-leave-with-host",
+            "Host leaves with a volume's only snapshots",
+            "The plan removes or replaces a host and keeps its volume, whose repository is a directory on that host. No other repository of the volume has a good snapshot.",
+            "First move the volume, or give it a repository on another machine, and apply. That backs it up there. Then remove or replace the host.");
 
     public static final WarningType BACKUPS_END = WarningType.hazard(
-            Risk.DATA,
-            "backups-end",
-            "Volume is no longer backed up",
-            "The plan removes the `backup` block of a volume that stays. Its snapshots remain in the repository,"
-                    + " but skep cannot restore them without the block, not even if the volume's host is lost.",
-            "Put the block back, unless the volume needs no backups any more.");
-
-    public static final WarningType SECOND_APPLY_NEEDED = WarningType.hazard(
-            Risk.DATA,
-            "volume-needs-second-apply",
-            "Volume gets its data in a second apply",
-            "A host has an old copy of a new volume with backups, as after a destroy, but no host can read the"
-                    + " repository yet. If the apply finds a snapshot there, it stops before the volume and its services,"
-                    + " and the next plan offers the data. Otherwise the volume starts empty.",
-            "Apply twice. To start with an empty volume instead, apply with `-replace` for the volume.");
+                    Risk.DATA,
+                    "backups-end",
+                    "Volume is no longer backed up",
+                    "The plan removes the `backup` block of a volume that stays. Its snapshots remain in the repository,"
+                            + " but skep cannot restore them without the block, not even if the volume's host is lost.",
+                    "Put the block back, unless the volume needs no backups any more.")
+            .withoutRefusal();
 
     public static final WarningType NEW_VOLUME_RESTORED = WarningType.notice(
             "new-volume-restored",
@@ -179,21 +197,32 @@ public final class VolumeWarnings {
             "To start with an empty volume instead, apply with `-replace` for the volume.");
 
     public static final WarningType LOST_VOLUME_RESTORED = WarningType.hazard(
-            Risk.DATA,
-            "lost-volume-restored",
-            "Volume is restored from a backup",
-            "No host has the data of a declared volume any more. The plan restores its newest good snapshot,"
-                    + " and what was written after that is lost.",
-            "If the volume's host can be brought back, do that first and plan again. To start with an empty"
-                    + " volume instead, apply with `-replace` for the volume.");
+                    Risk.DATA,
+                    "lost-volume-restored",
+                    "Volume is restored from a backup",
+                    "No host has the data of a declared volume any more. The plan restores its newest good snapshot,"
+                            + " and what was written after that is lost.",
+                    "If the volume's host can be brought back, do that first and plan again. To start with an empty"
+                            + " volume instead, apply with `-replace` for the volume.")
+            .withoutRefusal();
+
+    public static final WarningType VOLUME_LOST = WarningType.hazard(
+                    Risk.DATA,
+                    "volume-lost",
+                    "Volume has lost its data",
+                    "No host has the data of a volume without a block any more, as when its machine was deleted. The plan leaves the"
+                            + " services that mount it as they are, and makes its other changes.",
+                    "To start those services with an empty volume, apply with `-replace` for the volume.")
+            .withoutRefusal();
 
     public static final WarningType LOST_HOST_MAY_RUN = WarningType.hazard(
-            Risk.DATA,
-            "lost-host-may-run",
-            "Lost host may still be running",
-            "A silent host that a plan gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
-                    + " clients that reach it write to its old data.",
-            "Power the host off, which ends its tasks for good. Until then, take it out of DNS.");
+                    Risk.DATA,
+                    "lost-host-may-run",
+                    "Lost host may still be running",
+                    "A silent host that a plan gives up may only be cut off. Swarm cannot stop its tasks meanwhile, and"
+                            + " clients that reach it write to its old data.",
+                    "Power the host off, which ends its tasks for good. Until then, take it out of DNS.")
+            .withoutRefusal();
 
     public static final WarningType VOLUME_STAYS_ON_LOST_HOST = WarningType.notice(
             "volume-stays-on-lost-host",
@@ -204,31 +233,31 @@ public final class VolumeWarnings {
                     + " with `-replace` for the host.");
 
     public static final WarningType VOLUME_FORGOTTEN = WarningType.hazard(
-            Risk.DATA,
-            "volume-no-longer-managed",
-            "Volume is no longer managed",
-            "A `removed` block takes a volume out of the state. Its data stays on its host, but nothing keeps"
-                    + " the services that mount it there, so they may start elsewhere without it. A backup timer stays"
-                    + " too, and fails if restic is uninstalled.",
-            "Constrain those services to the volume's host. To end the backups, remove the `backup` block and"
-                    + " apply that first.");
+                    Risk.DATA,
+                    "volume-no-longer-managed",
+                    "Volume is no longer managed",
+                    "A `removed` block takes a volume out of the state. Its data stays on its host, and so does a service with one task that"
+                            + " writes to it. Other services may start elsewhere without it. A backup timer stays too, and fails if restic is uninstalled.",
+                    "Give those other services a `host`. To end the backups, remove the `backup` block and apply that first.")
+            .withoutRefusal();
 
     public static final WarningType COPY_OUTDATED = WarningType.hazard(
             Risk.DATA,
             "volume-copy-outdated",
             "Volume returns to an earlier copy",
             "The host to which a volume was last moved is gone, and another host still has a copy from before"
-                    + " that move. The plan uses that copy, which lacks what was written since.",
-            "If the volume has a later backup, run `skep volume restore` after the apply.");
+                    + " that move. The plan would use that copy, which lacks what was written since.",
+            "Bring that host back if you can. Otherwise accept the hazard, and run `skep volume restore` after the apply if the volume has a later backup.");
 
     public static final WarningType BACKUP_ON_SAME_HOST = WarningType.hazard(
-            Risk.DATA,
-            "backup-on-same-host",
-            "Backups stay on the volume's host",
-            "The repository of a backup is a directory on the volume's own host. If that host is lost, the"
-                    + " backups are lost with the data.",
-            "Use a repository on another machine, or attach one with a `mount` block. Accept the warning if"
-                    + " something else copies the directory off the host.");
+                    Risk.DATA,
+                    "backup-on-same-host",
+                    "Backups stay on the volume's host",
+                    "The repository of a backup is a directory on the volume's own host. If that host is lost, the"
+                            + " backups are lost with the data.",
+                    "Use a repository on another machine, or attach one with a `mount` block. Accept the warning if"
+                            + " something else copies the directory off the host.")
+            .withoutRefusal();
 
     public static final WarningType BACKUP_OF_UNUSED_VOLUME = WarningType.hazard(
             Risk.DATA,
@@ -260,33 +289,32 @@ public final class VolumeWarnings {
     public static final WarningType IMAGE_VOLUME_NOT_MOUNTED = WarningType.hazard(
                     Risk.DATA,
                     "image-volume-not-mounted",
-                    "No mount covers an image volume",
-                    "The image of a service has a `VOLUME` at a path that is no mount's target."
-                            + " A mount above or below that path does not cover it. What a task writes there goes to an anonymous"
-                            + " volume, which is not backed up or moved, and is lost with the task.",
-                    "Mount a declared volume at exactly that path. If the files can be lost, add a mount there without"
+                    "Mount is above the image's volume",
+                    "The image of a service has a `VOLUME` below the target of a writable mount, as `postgres:17` has below"
+                            + " `/var/lib/postgresql`. What a task writes there goes to an anonymous volume, and not to the mount"
+                            + " or its backups. A plan that adds such a mount is refused.",
+                    "Mount a volume at exactly that path. If the files can be lost, add a mount there without"
                             + " a `source`, or a `tmpfs`. A stack does either with `anonymous_volumes`.")
             .outsidePlans();
 
     public static final WarningType DATA_IN_ANONYMOUS_VOLUME = WarningType.hazard(
                     Risk.DATA,
                     "data-in-anonymous-volume",
-                    "Data is in an anonymous volume",
-                    "A running task has written files to a `VOLUME` of its image that no mount covers, or to an anonymous volume of"
-                            + " a Compose file. They are lost when the task ends, and a new volume at that path starts without them."
-                            + " The plans and commands that may end the task warn of this. If the service has a declared volume, every plan does.",
-                    "Add the lines that the warning gives, and apply. They declare the anonymous volume itself, so it keeps its files.")
+                    "Data will be lost for good",
+                    "The only task of a service has written files to a `VOLUME` of its image, or to an anonymous volume of"
+                            + " a Compose file. A release keeps such files, but this run cannot: a command stops the task's host, or"
+                            + " the plan mounts something else at that path, gives the service several tasks, or renames it.",
+                    "Before a command, run `skep restart -service=NAME`, which keeps the files. In a new mount, use the"
+                            + " name of the volume that has them.")
             .outsidePlans();
 
     public static final WarningType NOT_PINNED = WarningType.hazard(
                     Risk.DATA,
                     "volume-not-pinned",
-                    "Service can move away from its data",
-                    "A new service with one replica writes to a local volume that no `volume` block declares, and it has no"
-                            + " constraint that ties it to a node. Each node has its own volume of that name, so after a failure"
-                            + " or a drain the task starts on another node with an empty one.",
-                    "Declare the volume with a `host`, or set the service's `host`. Accept the warning for data that the service"
-                            + " can do without, such as a cache.")
+                    "Several nodes have the service's volume",
+                    "A service with one task writes to a local volume, and several nodes have data under that name. No task runs that"
+                            + " would tell which is the service's, so skep cannot tie the service to its data.",
+                    "Declare the volume with the `host` that has the right data, or remove the other copies with `docker volume rm`.")
             .outsidePlans();
 
     private VolumeWarnings() {}

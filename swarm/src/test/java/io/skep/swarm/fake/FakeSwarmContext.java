@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * An in-memory {@link ApplyContext} whose clock advances only during pauses. It records outputs, observed states and
@@ -38,6 +39,8 @@ import java.util.TreeSet;
  */
 public class FakeSwarmContext implements ApplyContext {
 
+    private final Path dataDirectory =
+            Path.of("target", "fake-swarms", UUID.randomUUID().toString());
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
     private final TreeMap<Address, Entries> outputs = new TreeMap<>();
     private final TreeMap<Address, Observed> observed = new TreeMap<>();
@@ -182,7 +185,7 @@ public class FakeSwarmContext implements ApplyContext {
 
     @Override
     public Path dataDirectory() {
-        return Path.of(".skep");
+        return dataDirectory;
     }
 
     @Override

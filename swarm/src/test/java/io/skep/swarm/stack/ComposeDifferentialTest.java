@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import io.skep.swarm.stack.propose.AdaptedStack;
 import io.skep.swarm.stack.propose.StackAdapter;
+import io.skep.swarm.stack.propose.StackRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,8 @@ class ComposeDifferentialTest {
     }
 
     private static List<String> factsOfStack(GeneratedProject project, Path topology, String flag) {
-        AdaptedStack proposed = StackAdapter.adapt(files(topology, project.environment), List.of(flag), List.of());
+        AdaptedStack proposed = StackAdapter.adapt(
+                files(topology, project.environment), new StackRequest(List.of(flag), List.of(), List.of()), true);
         StackFixture stack =
                 new StackFixture().put("adapt", proposed.adaptation().toEntries());
         proposed.attributes().forEach(stack::put);

@@ -75,7 +75,9 @@ class ComposeWarningsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "network_mode: none",
+                "network_mode: none, networks: [default]",
+                "network_mode: 'container:vpn'",
+                "network_mode: backend",
                 "network_mode: 'service:db'",
                 "runtime: runsc",
                 "security_opt: [apparmor=own]"
@@ -85,7 +87,7 @@ class ComposeWarningsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"privileged: true", "network_mode: host", "devices: ['/dev/dri:/dev/dri']", "pid: host"})
+    @ValueSource(strings = {"privileged: true", "devices: ['/dev/dri:/dev/dri']", "pid: host"})
     void access_to_the_host_that_is_dropped_is_a_hazard(String keys) {
         assertRaised(StackWarnings.HOST_ACCESS_IGNORED, diagnosticsOf(keys));
     }

@@ -126,6 +126,8 @@ class DockerDifferentialTest {
                             setting.service().isEmpty() || setting.service().equals(service.getKey()))
                     .flatMap(setting -> ATTRIBUTES.getOrDefault(setting.key(), Set.of(setting.key())).stream())
                     .collect(Collectors.toSet());
+            // The state notes where each variable came from, which is no part of the service.
+            expected = expected.with("outside_values", spec.get("outside_values"));
             compare("seed " + seed + ", " + service.getKey(), spec, expected, warnedAttributes);
         });
     }

@@ -11,10 +11,15 @@ import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,15 +34,22 @@ class SensitiveVariablesTest {
     }
 
     @Test
-    void substituted_values_are_secrets_that_apply_can_recompute() {
+    void substituted_values_are_secrets_that_apply_can_recompute(@TempDir Path directory) throws IOException {
         StackFixture stack = stack("""
                 env_file: [a.env, b.env]
                 environment: [P, "URL=pg://${P}@db/$$x", "COPY=${DOT}", "DEFAULT=${UNSET:-<$P>}", "PLAIN=${EMPTY:-none}"]
                 """);
-        stack.files.withFile(".env", "DOT=.$P").withFile("a.env", "A=a$P").withFile("b.env", "B=b$A");
+        for (var file :
+                Map.of(".env", "DOT=.$P", "a.env", "A=a$P", "b.env", "B=b$A").entrySet()) {
+            stack.files.withFile(file.getKey(), file.getValue());
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
+        }
         Entries env = Values.entriesOf(stack.resource("service.shop_web").spec(), "env");
-        ExpressionResolver resolver =
-                new ExpressionResolver((_, _) -> Optional.empty(), Map.of("m", MAP), Functions.in(Path.of("")));
+        ExpressionResolver resolver = new ExpressionResolver(
+                (_, _) -> Optional.empty(),
+                Map.of("m", MAP),
+                Functions.in(directory),
+                List.of(new EnvFileSecrets(directory)));
 
         assertThat(env.get("PLAIN")).isEqualTo(Values.text("none"));
         assertThat(env.entries()).hasSize(7);

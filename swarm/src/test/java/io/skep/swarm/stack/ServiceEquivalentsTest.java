@@ -12,6 +12,7 @@ import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,7 +105,8 @@ class ServiceEquivalentsTest {
         StackFixture listed = web(ports)
                 .put(
                         "adapt",
-                        new Adaptation(2, List.of(), List.of("web:80"), List.of(), Map.of(), Map.of()).toEntries());
+                        new Adaptation(2, List.of(), Optional.empty(), List.of("web:80"), List.of(), Map.of(), Map.of())
+                                .toEntries());
 
         assertThat(unlisted.resources()).isEqualTo(listed.resources());
         ExpectedWarnings.assertRaised(

@@ -96,15 +96,9 @@ class StackBlockTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"P=\"p $x\"", "P = p$x", "P=${Q}", "P=p\nP=q", "P=\"p\\n\""})
-    void a_secret_from_a_nonliteral_dotenv_line_is_sourced_from_the_environment(String line) {
-        assertThat(sourceOfSecret(line)).isEqualTo("environment(\"P\")");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"A=1\nP=p-1", "P: \"p 1\"\r\n", "  export P=p=1 ", "P='p $x'"})
-    void a_secret_from_a_literal_dotenv_line_is_sourced_from_that_file(String line) {
-        assertThat(sourceOfSecret(line)).startsWith("sensitive(regex(").endsWith("file(\".env\"))[0])");
+    @ValueSource(strings = {"P=\"p $x\"", "P=p\nP=q", "P=\"p\\n\"", "A=1\nP=p-1", "  export P=p=1 ", "P='p $x'"})
+    void a_secret_from_dotenv_is_sourced_from_that_file(String line) {
+        assertThat(sourceOfSecret(line)).startsWith("skep::env_file(");
     }
 
     private static String sourceOfSecret(String line) {

@@ -2,11 +2,13 @@ package io.skep.swarm.stack;
 
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValuePrinter;
@@ -61,8 +63,18 @@ public final class StackFixture {
     List<Resource> resources(Beside siblings) {
         SourceRange location = new SourceRange("main.hcl", SourcePosition.START, SourcePosition.START);
         return new StackBlock()
-                .resources(new EvaluatedBlock(
-                        address, body, new TreeMap<>(), new TreeSet<>(), location, diagnostics, siblings));
+                        .resources(new EvaluatedBlock(
+                                address, body, new TreeMap<>(), new TreeSet<>(), location, diagnostics, siblings))
+                        .stream()
+                        .map(resource -> resource.withSpec((Entries) withOutsideValues(resource.spec())))
+                        .toList();
+    }
+
+    /** Reveals the values of env files and the shell, so that a test can compare them. Other secrets stay. */
+    static Value withOutsideValues(Value value) {
+        return OutsideSecrets.isOutside(value)
+                ? OpaqueValues.reveal(value)
+                : OpaqueValues.mapElements(value, StackFixture::withOutsideValues);
     }
 
     /** Returns the resources by address. */

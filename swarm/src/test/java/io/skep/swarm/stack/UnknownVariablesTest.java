@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -18,6 +20,9 @@ import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +31,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,16 +52,32 @@ class UnknownVariablesTest {
                 new TreeSet<>(Set.of(new Origin("host." + name, "address"))));
     }
 
+    private static final Map<String, String> FILES =
+            Map.of(".env", "DOT=$A\nOTHER=${DOT:-<$B>}", "a.env", "A\nX=\"$A-$B\"\nY=${X:+$X$X}");
+
+    @TempDir
+    private static Path directory;
+
+    @BeforeAll
+    static void writeFiles() throws IOException {
+        for (var file : FILES.entrySet()) {
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
+        }
+    }
+
     private static StackFixture stack(String keys, Value a, Value b) {
         StackFixture stack = StackFixture.service(keys)
                 .put("environment", Entries.NONE.with("A", a).with("B", b).with("S", SECRET));
-        stack.files.withFile(".env", "DOT=$A\nOTHER=${DOT:-<$B>}").withFile("a.env", "A\nX=\"$A-$B\"\nY=${X:+$X$X}");
+        FILES.forEach(stack.files::withFile);
         return stack;
     }
 
     private static Value resolve(Value value, Value a, Value b) {
         return new ExpressionResolver(
-                        (host, _) -> Optional.of(host.name().equals("a") ? a : b), Map.of(), Functions.in(Path.of("")))
+                        (host, _) -> Optional.of(host.name().equals("a") ? a : b),
+                        Map.of(),
+                        Functions.in(directory),
+                        List.of(new EnvFileSecrets(directory)))
                 .resolve(value);
     }
 
@@ -66,7 +89,8 @@ class UnknownVariablesTest {
     private static void assertAsTyped(String keys, Value a, Value b) {
         Entries deferred = stack(keys, unknown("a"), unknown("b"))
                 .resource("service.shop_web")
-                .spec();
+                .spec()
+                .with(ResourceState.OUTSIDE_VALUES, Value.NOTHING);
         StackFixture typed = stack(keys, a, b);
         List<Resource> expected = typed.resources();
 
@@ -81,7 +105,8 @@ class UnknownVariablesTest {
         Value resolved = resolve(deferred, a, b);
         assertThat(withoutNull(OpaqueValues.reveal(resolved)))
                 .as("%s with %s and %s", keys, a, b)
-                .isEqualTo(OpaqueValues.reveal(expected.getLast().spec()));
+                .isEqualTo(OpaqueValues.reveal(
+                        expected.getLast().spec().with(ResourceState.OUTSIDE_VALUES, Value.NOTHING)));
         assertThat(resolved.toString()).doesNotContain("hunter2");
     }
 
@@ -210,12 +235,11 @@ class UnknownVariablesTest {
             strings = {
                 "include: [$A]",
                 "include: [{ path: other.yaml, project_directory: $A }]",
-                "services: { web: { extends: $A } }",
-                "secrets: { key: { environment: URL } }"
+                "services: { web: { extends: $A } }"
             })
-    void so_is_one_that_chooses_a_file_or_would_store_part_of_a_secret(String compose) {
+    void so_is_one_that_chooses_a_file(String compose) {
         StackFixture stack = StackFixture.of(compose).put("environment", Entries.NONE.with("A", unknown("a")));
-        stack.files.withFile("other.yaml", "services: {}").withFile(".env", "URL=db://hunter2@$A");
+        stack.files.withFile("other.yaml", "services: {}");
 
         stack.resources();
 
@@ -224,7 +248,19 @@ class UnknownVariablesTest {
                 .isNotEmpty()
                 .allSatisfy(error -> assertThat(error.detail() + error.hint())
                         .contains("known only after apply")
-                        .doesNotContain("\uFDD2", "hunter2"));
+                        .doesNotContain("\uFDD2"));
+    }
+
+    @Test
+    void a_line_of_an_env_file_that_uses_one_is_not_stored() {
+        StackFixture stack = StackFixture.of("secrets: { key: { environment: URL } }")
+                .put("environment", Entries.NONE.with("A", unknown("a")));
+        stack.files.withFile(".env", "URL=db://hunter2@$A");
+
+        Value value = stack.resource("secret.shop_key").spec().get("value");
+
+        assertThat(FutureSecrets.isOrWillBeSecret(value)).isTrue();
+        assertThat(value.toString()).contains("skep::env_file").doesNotContain("hunter2");
     }
 
     @Test

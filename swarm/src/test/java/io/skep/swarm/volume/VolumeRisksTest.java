@@ -25,35 +25,34 @@ class VolumeRisksTest {
     private static final Address VOLUME = Address.parse("volume.db");
 
     @Test
-    void a_volume_of_the_image_is_reported_for_its_service_before_and_after_it_has_files() {
-        ImageVolumes found = new ImageVolumes(
-                Map.of(SERVICE, List.of("/data/db")),
-                List.of(new TaskFiles("db", "", Address.parse("host.a"), "task1", "0f3c", "/data/db", false)));
+    void a_mount_above_a_volume_of_the_image_refuses_nothing_once_the_service_has_it() {
+        ImageVolumes found =
+                new ImageVolumes(Map.of(SERVICE, List.of("/data/db")), new TaskFiles.Search(List.of(), List.of()));
         Entries mount = Values.textEntries(Map.of("type", "volume", "source", "db", "target", "/data"));
-        Entries service = Entries.NONE
-                .with("mount", new Value.Items(List.of(mount)))
-                .with("constraints", Values.texts(List.of(LocalVolumeSpec.constraint("db"))));
+        Entries service = Entries.NONE.with("mount", new Value.Items(List.of(mount)));
+        FakePlanContext context = new FakePlanContext()
+                .withDesired(SERVICE, service)
+                .withObserved(SERVICE, new Observed.Present(service, Entries.NONE))
+                .withSurvey(found);
 
-        List<Diagnostic> warnings = new AnonymousVolumes()
-                .check(new FakePlanContext().withDesired(SERVICE, service).withSurvey(found));
+        Diagnostic warning =
+                assertRaised(VolumeWarnings.IMAGE_VOLUME_NOT_MOUNTED, new AnonymousVolumes().check(context));
 
-        assertRaised(VolumeWarnings.IMAGE_VOLUME_NOT_MOUNTED, warnings);
-        assertRaised(VolumeWarnings.DATA_IN_ANONYMOUS_VOLUME, warnings);
-        assertThat(warnings)
-                .allSatisfy(warning ->
-                        assertThat(warning.tag().orElseThrow().resources()).containsExactly("service.db"));
+        assertThat(warning.tag().orElseThrow().resources()).containsExactly("service.db");
+        assertThat(warning.refuses()).isFalse();
     }
 
     @Test
-    void a_copy_from_before_the_last_move_is_reported() {
+    void a_copy_from_before_the_last_move_needs_consent() {
         Entries spec = Entries.NONE.with("host", Values.text("host.a")).with("name", Values.text("db"));
         Entries observed = spec.with(LocalVolumeSpec.STATUS, LocalVolumeSpec.Status.OUTDATED.toValue());
         FakePlanContext context = new FakePlanContext()
                 .withDesired(VOLUME, spec)
                 .withObserved(VOLUME, new Observed.Present(observed, Entries.NONE));
 
-        assertThat(assertRaised(VolumeWarnings.COPY_OUTDATED, new VolumeChecks().check(context))
-                        .detail())
-                .contains("uses the copy on a");
+        Diagnostic hazard = assertRaised(VolumeWarnings.COPY_OUTDATED, new VolumeChecks().check(context));
+
+        assertThat(hazard.detail()).contains("uses the copy on a");
+        assertThat(hazard.refuses()).isTrue();
     }
 }

@@ -3,6 +3,7 @@ package io.skep.cli.operation;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.exposure.LateDeniedPorts;
 import io.skep.cli.readback.ClusterReadBack;
 import io.skep.cli.readback.OutageAdvice;
 import io.skep.cli.report.ConfirmationPrompt;
@@ -28,6 +29,7 @@ import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.secret.ValueResolver;
+import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.Event;
@@ -47,7 +49,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.provision.problem.Problem;
-import io.skep.swarm.cluster.NewUnlockKey;
 import io.skep.swarm.cluster.SwarmPreflight;
 import io.skep.swarm.service.release.HalfRelease;
 import java.io.UncheckedIOException;
@@ -181,11 +182,11 @@ public final class ApplyWorkflow {
         // The following updates and warnings apply whether or not every step succeeded.
         updateClientFiles(session, result.state());
         session.reporter().diagnostics(result.warnings(), TopologySources.of(plan), HostMessages.forPlan(plan));
-        List<String> started = new ArrayList<>(result.completed());
-        result.failed().forEach(failure -> started.add(failure.stepId()));
-        session.reporter().diagnostics(NewUnlockKey.afterApply(plan, started), TopologySources.of(plan));
-        session.reporter()
-                .diagnostics(EarlierCopies.find(session, plan, resolver, result.state()), TopologySources.of(plan));
+        if (ExposedSecrets.areRemovedBy(plan)) {
+            session.reporter()
+                    .hint("The state held values in clear that are now sensitive.\nSaved plans, logs, backups and a"
+                            + " backend's own old versions may still have them,\nso change any password among them.");
+        }
         if (result.isComplete()) {
             reportFindings(plan, result);
             session.reporter().applyCompleted(plan, operation, elapsed);
@@ -329,7 +330,8 @@ public final class ApplyWorkflow {
             OperationContext context = contextFor.apply(interruptHandler);
             return new ApplyOperation(context, stop, preflight, operation)
                     .readingBack(new ClusterReadBack(context.parallelism()))
-                    .checking(LateWarnings.check(session.planner().isStrict()))
+                    .checking(LateDeniedPorts.after(
+                            LateWarnings.check(session.options().gate())))
                     .run(plan, refresh);
         }
     }

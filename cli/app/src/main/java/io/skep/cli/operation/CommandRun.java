@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One run of a command that changes the cluster without applying the topology, such as {@code drain}. The command chooses its steps
@@ -166,9 +167,9 @@ public final class CommandRun {
             return Optional.of(ExitCode.REFUSED);
         }
         List<Diagnostic> violations = policyViolations(cluster, result.plan().get());
-        Plan plan = loaded.warningSelection()
-                .addTo(result.plan().get(), PlanOptions.of(PlanOptions.Mode.COMMAND), List.of(), violations)
-                .withWarningTexts(session.skep().context().redactor()::redactOwn);
+        Plan plan = session.planner()
+                .finished(loaded.warningSelection()
+                        .addTo(result.plan().get(), PlanOptions.of(PlanOptions.Mode.COMMAND), List.of(), violations));
         session.requireKeys(plan);
         session.planner().show(plan, plan.outputs());
         Optional<ExitCode> declined = approval.decline(plan);
@@ -182,7 +183,15 @@ public final class CommandRun {
                 : context;
         boolean runPreflight = !chosen.exemptions().contains(Exemption.PREFLIGHT);
         return new ApplyWorkflow(session, /* autoApprove= */ true, runPreflight)
-                .run(plan, resolver(), adaptContext, refresh, resume);
+                .run(plan, resolver(), adaptContext, refresh, withConsent(resume));
+    }
+
+    /** Returns a command that repeats or continues this one, with its {@code -accept} options. */
+    public NextStep withConsent(NextStep command) {
+        return command instanceof NextStep.RunSkep(List<String> arguments)
+                ? new NextStep.RunSkep(Stream.concat(arguments.stream(), session.options().consentArguments().stream())
+                        .toList())
+                : command;
     }
 
     /** Like {@link #execute}, but prints a last line if all steps have succeeded, and returns the command's exit code. */
@@ -219,7 +228,7 @@ public final class CommandRun {
 
     /** Returns an approval that asks the user to type {@code yes}, unless {@code -auto-approve} is set. */
     public Approval confirmation(String question, NextStep command, boolean autoApprove) {
-        return autoApprove ? Approval.NONE : _ -> ask(question, commandLine(command) + " -auto-approve");
+        return autoApprove ? Approval.NONE : _ -> ask(question, commandLine(withConsent(command)) + " -auto-approve");
     }
 
     private Optional<ExitCode> ask(String question, String withoutQuestion) {

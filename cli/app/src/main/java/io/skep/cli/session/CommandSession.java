@@ -280,11 +280,19 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     private ExitCode runWithoutPlan(LoadedTopology loaded, TopologyAction action) throws InterruptedException {
-        return run(loaded, loaded.problemsWithoutPlan(), action);
+        List<Diagnostic> problems = loaded.problemsWithoutPlan();
+        return run(
+                loaded,
+                loaded.topology().isPresent() ? backend().relevant(problems) : problems,
+                (topology, current) -> {
+                    store().recallDigests(topology.resources().values());
+                    return action.run(topology, current);
+                });
     }
 
     private ExitCode run(LoadedTopology loaded, List<Diagnostic> problems, TopologyAction action)
             throws InterruptedException {
+        options.gate().requireKnownIds(List.of());
         reporter.select(loaded.warningSelection());
         reporter.diagnostics(problems, loaded.sources());
         Optional<Topology> topology = loaded.topology();

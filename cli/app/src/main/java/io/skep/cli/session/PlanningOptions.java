@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.cli.warning.ConsentGate;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.PlanOptions.Mode;
@@ -58,8 +59,14 @@ public final class PlanningOptions {
 
     @Option(
             names = "--strict",
-            description = "If the plan has a hazard that the topology does not accept, exit with 8.")
+            description = "Also refuse a plan for an outage, and for every other hazard that is not accepted.")
     private boolean strict;
+
+    @Option(
+            names = "--accept",
+            paramLabel = "ID",
+            description = "Consent to the hazard with this ID, for this run only. Repeatable.")
+    private final List<String> accepted = new ArrayList<>();
 
     @Option(
             names = "--refresh",
@@ -124,8 +131,14 @@ public final class PlanningOptions {
         return expectsNoChanges;
     }
 
-    boolean isStrict() {
-        return strict;
+    /** Returns the gate that {@code -accept} and {@code -strict} set up. */
+    public ConsentGate gate() {
+        return new ConsentGate(accepted, strict);
+    }
+
+    /** Returns the {@code -accept} options, for suggesting a command that continues this one. */
+    public List<String> consentArguments() {
+        return accepted.stream().distinct().map(id -> "-accept=" + id).toList();
     }
 
     VariableOptions variables() {
@@ -194,6 +207,7 @@ public final class PlanningOptions {
         plan.omissions().deferred().stream()
                 .filter(deferral -> deferral.change().needsReplaceOption())
                 .forEach(deferral -> args.add("-replace=" + deferral.address()));
+        args.addAll(consentArguments());
         args.addAll(variables.toArguments(plan.variables().keySet()));
         return args;
     }
@@ -224,6 +238,7 @@ public final class PlanningOptions {
         if (strict) {
             args.add("-strict");
         }
+        args.addAll(consentArguments());
         args.addAll(variables.toArguments(nonSensitive));
         return args;
     }

@@ -19,9 +19,9 @@ public enum SessionFlags {
     /** It may ask a question. */
     INPUT("--input"),
     /** It shows the impact and the hazards of the steps that it has chosen. */
-    IMPACT("--strict", "--full"),
+    IMPACT("--accept", "--strict", "--full"),
     /** It shows a plan that changes resources. */
-    PLAN_VIEW("--strict", "--full", "--concise", "--tree", "--summary", "--prices"),
+    PLAN_VIEW("--accept", "--strict", "--full", "--concise", "--tree", "--summary", "--prices"),
     /** It shows the cluster, briefly or in full. */
     STATUS_VIEW("--full"),
     /** The user shapes its plan, even if that plan only destroys. */

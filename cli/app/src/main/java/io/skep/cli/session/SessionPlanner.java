@@ -1,13 +1,14 @@
 package io.skep.cli.session;
 
-import io.skep.cli.components.Components;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.takeover.PendingFiles;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.json.PlanJson;
-import io.skep.cli.warning.StrictMode;
+import io.skep.cli.warning.ConsentGate;
+import io.skep.cli.warning.NewRisks;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.drivers.host.account.AccountCheck;
+import io.skep.drivers.host.login.UnsharedKeys;
 import io.skep.drivers.host.orphan.EmptyStateGuard;
 import io.skep.drivers.price.FleetCost;
 import io.skep.drivers.price.PriceFile;
@@ -25,13 +26,13 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.order.RejectionTracker;
 import io.skep.plans.provider.terraform.TerraformStateCheck;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.login.LoginCheck;
-import io.skep.swarm.stack.LoopbackPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,21 +134,11 @@ public final class SessionPlanner {
                 session.skep().directory(), session.skep().workspace());
         checkResults.addAll(terraform.check(result, () -> session.store().load()));
         if (result.plan().isPresent()) {
-            List<Diagnostic> refusals = new ArrayList<>(checkLoopbackPorts(result, loaded));
-            refusals.addAll(ownCheck.apply(result.diagnostics().list()));
+            List<Diagnostic> refusals = ownCheck.apply(result.diagnostics().list());
             refusedByCheck = !refusals.isEmpty();
             checkResults.addAll(refusals);
         }
         return complete(result, loaded, options, checkResults);
-    }
-
-    private List<Diagnostic> checkLoopbackPorts(PlanResult result, LoadedTopology loaded) {
-        Plan plan = result.plan().orElseThrow();
-        List<Diagnostic> warnings = new ArrayList<>(loaded.problems());
-        warnings.addAll(plan.warnings());
-        return new LoopbackPorts(
-                        plan, () -> session.store().load(), result.topology().resources(), Components::firewalls)
-                .check(loaded.warningSelection().unaccepted(warnings));
     }
 
     /** Plans against an empty state that is not stored. If there are errors, reports them and returns empty. */
@@ -171,7 +162,21 @@ public final class SessionPlanner {
             refusedByCheck = hasErrors(found);
         }
         if (result.plan().isPresent() && !hasErrors(found)) {
-            return Optional.of(redacted(selection.addTo(result.plan().get(), options, loaded.problems(), found)));
+            if (session.backend().settings().backend().isPresent()
+                    && !session.backend().encryption().isEnabled()) {
+                UnsharedKeys.check(result.plan().get(), () -> session.store().load())
+                        .ifPresent(found::add);
+            }
+            NewRisks risks = new NewRisks(
+                    result,
+                    loaded.problems(),
+                    () -> session.store().load(),
+                    !session.backend().encryption().isEnabled());
+            Plan plan = result.plan().get();
+            plan = plan.withWarnings(risks.judge(plan.warnings()), plan.acceptances());
+            plan = selection.addTo(plan, options, risks.judge(loaded.problems()), found);
+            return Optional.of(
+                    finished(plan.withWarnings(session.backend().relevant(plan.warnings()), plan.acceptances())));
         }
         List<Diagnostic> all = new ArrayList<>(loaded.problems());
         all.addAll(result.plan().isEmpty() ? result.diagnostics().list() : List.of());
@@ -202,19 +207,19 @@ public final class SessionPlanner {
      * Shows a plan without asking the clouds about it.
      *
      * @param outputs the outputs of the last apply
-     * @throws PreflightFailure if {@code -strict} rejects the plan
+     * @throws PreflightFailure if the plan has a hazard that needs consent
      */
     public void show(Plan plan, SortedMap<String, Value> outputs) {
         showChanges(plan, outputs);
         session.reporter().conclude(plan);
-        requireNoHazard(plan);
+        session.options().gate().requireConsent(plan);
     }
 
     /**
      * Asks the clouds whether they can create the plan's new hosts, and shows the plan with their answers.
      *
      * @return the plan with the clouds' warnings
-     * @throws PreflightFailure if a host certainly cannot be created, or {@code -strict} rejects the plan
+     * @throws PreflightFailure if a host certainly cannot be created, or the plan has a hazard that needs consent
      */
     public Plan checkAndShow(Plan planned, ValueResolver resolver) throws InterruptedException {
         return showChecked(planned, AccountCheck.of(planned, session.operationContext(resolver)));
@@ -228,14 +233,13 @@ public final class SessionPlanner {
     private Plan showChecked(Plan planned, AccountCheck check) {
         List<Diagnostic> warnings = new ArrayList<>(planned.warnings());
         check.diagnostics().stream().filter(diagnostic -> !diagnostic.isError()).forEach(warnings::add);
-        Plan plan = redacted(planned.withWarnings(
-                new WarningSelection(planned.acceptances()).unaccepted(warnings), planned.acceptances()));
+        Plan plan = finished(planned.withWarnings(warnings, planned.acceptances()));
         showChanges(plan, priorOutputs);
         check.hostsByAccount().forEach(session.reporter()::account);
         session.reporter().conclude(plan);
         reportAccountProblems(
                 check.diagnostics().stream().filter(Diagnostic::isError).toList());
-        requireNoHazard(plan);
+        session.options().gate().requireConsent(plan);
         return plan;
     }
 
@@ -253,15 +257,13 @@ public final class SessionPlanner {
                 .toList());
     }
 
-    public boolean isStrict() {
-        return session.options().isStrict();
-    }
-
-    /** Throws {@link PreflightFailure} if {@code -strict} is set and the plan has a hazard that is not accepted. */
-    public void requireNoHazard(Plan plan) {
-        if (isStrict()) {
-            StrictMode.requireNoHazard(plan.warnings());
-        }
+    /** Throws {@link PreflightFailure} if a saved plan has a hazard that needs consent, and first shows that hazard. */
+    public void requireConsentToSaved(Plan saved) {
+        ConsentGate gate = session.options().gate();
+        gate.requireKnownIds(saved.warnings());
+        Plan plan = ConsentGate.byCatalog(saved);
+        session.reporter().diagnostics(gate.obstacles(plan.warnings(), plan), TopologySources.of(plan));
+        gate.requireConsent(plan);
     }
 
     private void showChanges(Plan plan, SortedMap<String, Value> outputs) {
@@ -279,8 +281,12 @@ public final class SessionPlanner {
         }
     }
 
-    private Plan redacted(Plan plan) {
-        return plan.withWarningTexts(session.skep().context().redactor()::redactOwn);
+    /** Returns a plan as it is shown, saved and applied: with the record of this run's consent, and without secrets in its warnings. */
+    public Plan finished(Plan plan) {
+        return session.options()
+                .gate()
+                .recordIn(plan)
+                .withWarningTexts(session.skep().context().redactor()::redactOwn);
     }
 
     private static boolean hasErrors(List<Diagnostic> diagnostics) {

@@ -59,6 +59,10 @@ public final class SimulatedSkep {
         return new SimulatedSkep(directory, components, clock, variables);
     }
 
+    public SimulatedSkep with(Components others) {
+        return new SimulatedSkep(directory, others, clock, environment);
+    }
+
     /** Runs a command, for example {@code run("apply", "-auto-approve")}. */
     public RunResult run(String... args) {
         StringWriter out = new StringWriter();

@@ -4,6 +4,7 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.service.database.DatabaseRollback;
 import io.skep.swarm.service.release.ReleaseState.Member;
 import io.skep.swarm.service.release.RollbackOperation;
 import io.skep.swarm.service.release.ServiceRollback;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Renders what a rollback takes back, as text or as JSON. It names variables, and never shows their values. */
 public record RollbackView(RollbackOperation operation) {
@@ -34,9 +36,29 @@ public record RollbackView(RollbackOperation operation) {
                             case MIGRATION -> "The job " + name + " is not run again.";
                             case NEW -> name + " stays as it is, because that release did not have it.";
                             case EXCLUDED -> name + " stays as it is, because of -exclude.";
+                            case DATABASE -> describeDatabase(name);
                         }));
         lines.add("Data stays as it is, and no migration is undone.");
         return String.join("\n", lines);
+    }
+
+    /** Returns the text for a rollback that has nothing left to do. */
+    public String withoutChanges() {
+        List<String> lines = new ArrayList<>(List.of(
+                operation.databases().isEmpty()
+                        ? "No changes. The " + operation.state().subject()
+                                + " already runs its previous complete release."
+                        : "No changes. Nothing else in " + operation.state().subject() + " has to go back."));
+        operation.databases().keySet().forEach(name -> lines.add(describeDatabase(name)));
+        return String.join("\n", lines);
+    }
+
+    private String describeDatabase(String name) {
+        DatabaseRollback database = Objects.requireNonNull(operation.databases().get(name));
+        return name + " stays as it is, because " + database.reason() + "."
+                + (database.variables().isEmpty()
+                        ? ""
+                        : " The other services keep its present " + String.join(", ", database.variables()) + " too.");
     }
 
     private static String describeRest(ServiceRollback rollback) {

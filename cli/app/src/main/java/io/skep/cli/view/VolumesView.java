@@ -154,6 +154,7 @@ public record VolumesView(Instant now) {
                 snapshot.manual() ? "manual" : "scheduled",
                 snapshot.quality().word()
                         + (snapshot.atRest() ? " (at rest)" : "")
+                        + (snapshot.unchecked() ? " (may be torn)" : "")
                         + (snapshot.rank() < latest ? " (earlier volume)" : "")));
         return table.isEmpty() ? "The volume has no snapshots." : table.render().stripTrailing();
     }
@@ -176,6 +177,7 @@ public record VolumesView(Instant now) {
                 .with("status", snapshot.quality().word())
                 .with("series", snapshot.rank())
                 .with("at_rest", snapshot.atRest())
+                .with("unchecked", snapshot.unchecked())
                 .with("manual", snapshot.manual());
     }
 

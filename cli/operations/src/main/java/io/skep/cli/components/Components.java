@@ -2,15 +2,18 @@ package io.skep.cli.components;
 
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
+import io.skep.cli.exposure.DeniedPortCheck;
 import io.skep.cli.preload.BypassedArchives;
 import io.skep.cli.preload.UnsupportedNodes;
 import io.skep.cli.simulation.RoutingConnections;
 import io.skep.cli.simulation.SimulatedConnections;
 import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.drivers.host.HostType;
+import io.skep.drivers.host.login.LoginType;
+import io.skep.drivers.host.login.SshBlock;
+import io.skep.drivers.host.login.SshKeysType;
 import io.skep.drivers.provider.CloudInitType;
 import io.skep.drivers.registry.Drivers;
-import io.skep.drivers.rules.CloudFirewall;
 import io.skep.drivers.rules.HostRules;
 import io.skep.drivers.support.VmReference;
 import io.skep.plans.apply.Pace;
@@ -22,7 +25,6 @@ import io.skep.plans.core.config.Implication;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.encryption.StateEncryption;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.order.OrderRule;
@@ -43,23 +45,20 @@ import io.skep.plans.provider.ProviderHandovers;
 import io.skep.plans.provider.ProviderOrder;
 import io.skep.plans.provider.ProviderType;
 import io.skep.plans.provider.protocol.Providers;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.Inspection;
 import io.skep.provision.ProvisionTypes;
 import io.skep.provision.engine.step.EngineOutageSteps;
 import io.skep.provision.engine.step.InstallBuildx;
-import io.skep.provision.firewall.FirewallBlock;
+import io.skep.provision.setting.InstallRsync;
 import io.skep.provision.timer.BackupType;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
 import io.skep.swarm.node.model.NodeIdentity;
-import io.skep.swarm.service.block.PortFilter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -114,15 +113,22 @@ public record Components(
         types.add(new HookType());
         types.addAll(ProviderType.all());
         types.add(new CloudInitType());
+        types.add(new SshKeysType());
+        types.add(new LoginType());
         types.add(new HostType(NodeIdentity::isStoredNode, new EngineOutageSteps()));
         types.addAll(ProvisionTypes.resources());
         types.addAll(SwarmTypes.resources(
-                new EngineOutageSteps(), InstallBuildx::before, Components::deletesMachines, BackupType::timerRemoval));
+                new EngineOutageSteps(),
+                InstallBuildx::before,
+                Components::deletesMachines,
+                BackupType::timerRemoval,
+                InstallRsync::before));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(/* simulated= */ false));
         blocks.addAll(ProvisionTypes.blocks());
         blocks.addAll(SwarmTypes.blocks());
         blocks.add(new HookBlock());
+        blocks.add(new SshBlock());
         return new Components(types, blocks, realRules(), Components::createConnections);
     }
 
@@ -134,6 +140,7 @@ public record Components(
         rules.addAll(SwarmTypes.rules());
         rules.add(new BypassedArchives());
         rules.add(new UnsupportedNodes());
+        rules.add(new DeniedPortCheck());
         rules.add(new HooksBeforeUse());
         rules.add(new ExpiryOutlivesResources());
         rules.add(new ProviderHandovers());
@@ -146,10 +153,11 @@ public record Components(
         surveys.addAll(SwarmTypes.surveys());
         surveys.add(BypassedArchives.SURVEY);
         surveys.add(UnsupportedNodes.SURVEY);
+        surveys.add(DeniedPortCheck.SURVEY);
 
         List<Forecast> forecasts = new ArrayList<>(ProvisionTypes.forecasts());
         forecasts.addAll(SwarmTypes.forecasts());
-        return new PlanRules(rules, surveys, forecasts);
+        return new PlanRules(rules, surveys, forecasts, Implications.PLANNED);
     }
 
     /** Returns a copy with one more kind of resource. */
@@ -194,19 +202,6 @@ public record Components(
             topology = implication.addTo(topology, diagnostics);
         }
         return topology;
-    }
-
-    /** Returns the kinds of firewall that can close a port of the hosts among these resources. */
-    public static List<PortFilter> firewalls(SortedMap<Address, Resource> resources) {
-        return List.of(
-                new PortFilter(
-                        "the firewall",
-                        "Add allow { ports = PORTS } to the host's firewall block.",
-                        (host, protocol, first, last) -> FirewallBlock.closes(resources, host, protocol, first, last)),
-                new PortFilter(
-                        "the cloud's firewall",
-                        "Add PORTS to open_ports in the host's driver block.",
-                        (host, protocol, first, last) -> CloudFirewall.closes(resources, host, protocol, first, last)));
     }
 
     public ResourceTypes types() {

@@ -3,6 +3,7 @@ package io.skep.cli.components;
 import io.skep.drivers.host.BackingVm;
 import io.skep.drivers.host.CloudIds;
 import io.skep.drivers.host.HostType;
+import io.skep.drivers.host.login.LoginType;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
@@ -98,7 +99,9 @@ final class HostBlock implements BlockType {
 
     @Override
     public Set<String> kinds() {
-        return Stream.concat(Stream.of(Kinds.HOST), NESTED.stream().flatMap(nested -> nested.kinds().stream()))
+        return Stream.concat(
+                        Stream.of(Kinds.HOST, LoginType.KIND),
+                        NESTED.stream().flatMap(nested -> nested.kinds().stream()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

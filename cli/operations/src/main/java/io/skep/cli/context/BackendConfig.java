@@ -19,10 +19,12 @@ import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.provider.object.ProviderObject;
 import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
+import io.skep.plans.warning.TopologyWarnings;
 import io.skep.provision.tls.topology.TopologyKeyUsage;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +128,14 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         TreeMap<String, String> environment = new TreeMap<>(skep.context().environment());
         environment.put(Workspace.VARIABLE, workspace.name());
         return new StateSettingsReader(skep.context().components().get().blocks(), environment);
+    }
+
+    /** Leaves out the warnings about values that the state holds in clear, if it is encrypted. */
+    public List<Diagnostic> relevant(List<Diagnostic> warnings) {
+        return warnings.stream()
+                .filter(warning ->
+                        !encryption.isEnabled() || !TopologyWarnings.SENSITIVE_VALUE_IN_CLEAR.matches(warning))
+                .toList();
     }
 
     /** Refuses a state that holds a provider's secrets, unless this backend encrypts it. */

@@ -41,6 +41,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.TopologyWarnings;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -308,7 +309,12 @@ public record LoadedTopology(
         }
         ValueResolver resolver = MountedFiles.resolver(
                 plan.sources(),
-                new TopologyValueResolver(skep.directory(), skep.environment(), skep.providerCatalog(), () -> secrets));
+                new TopologyValueResolver(
+                        skep.directory(),
+                        skep.environment(),
+                        skep.providerCatalog(),
+                        List.of(new EnvFileSecrets(skep.directory())),
+                        () -> secrets));
         new TopologySecrets(skep.context()).learn(plan, secrets.values(), resolver);
         return resolver;
     }
@@ -375,6 +381,7 @@ public record LoadedTopology(
                 skep.directory(),
                 skep.environment(),
                 skep.providerCatalog(),
+                List.of(new EnvFileSecrets(skep.directory())),
                 () -> readSensitiveVariables(
                         skep, components, sources, savedValues, commandLineInputs, alreadyReported));
     }

@@ -2,6 +2,7 @@ package io.skep.cli.context;
 
 import static io.skep.plans.remote.Command.quoteAll;
 
+import io.skep.cli.warning.ConsentGate;
 import io.skep.cli.warning.WarningLine;
 import io.skep.drivers.registry.BundledServices;
 import io.skep.plans.core.config.ProviderCatalog;
@@ -152,7 +153,7 @@ public abstract class SkepCommand {
                 context.components().get().types(),
                 backend().encryption());
         hideSecretsOf(plan);
-        return plan;
+        return ConsentGate.byCatalog(plan);
     }
 
     /** Keeps the sensitive values that a saved plan holds in clear out of this command's output. */

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.secret.ClearSecrets;
 import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells a run's {@link Redactor} the secrets of a topology or a saved plan, as soon as it has been read. */
 record TopologySecrets(CommandContext context) {
@@ -85,9 +87,24 @@ record TopologySecrets(CommandContext context) {
                 .filter(text -> isWritten(text, sources)
                         || OpaqueValues.texts(Entries.of(plainVariables)).anyMatch(plain -> plain.contains(text)))
                 .forEach(redactor::disclose);
+        if (resources.stream()
+                .flatMap(resource -> OpaqueValues.leaves(resource.spec()))
+                .anyMatch(OutsideSecrets::isOutside)) {
+            redactor.show(shownTexts(name, resources));
+        }
         secrets.forEach(redactor::register);
         resources.forEach(resource -> learn(resource.spec()));
         learnEnvironment();
+    }
+
+    private static String shownTexts(String name, Collection<Resource> resources) {
+        Stream<String> texts = resources.stream()
+                .flatMap(resource -> Stream.concat(
+                        Stream.of(
+                                resource.address().toString(),
+                                resource.address().dashedName()),
+                        OpaqueValues.texts(resource.spec())));
+        return Stream.concat(Stream.of(name, VOCABULARY), texts).distinct().collect(Collectors.joining("\n"));
     }
 
     private static boolean isWritten(String text, Map<String, String> sources) {

@@ -47,9 +47,7 @@ public record ClusterHealth(
         problems.addAll(new HostProblems(inputs, remedies).find());
         certificates.forEach(certificate -> certificate.problem().ifPresent(problems::add));
         inputs.volumes().forEach(volume -> problems.addAll(volume.problems(inputs, remedies)));
-        inputs.cluster()
-                .filter(_ -> !inputs.isChanging())
-                .ifPresent(cluster -> problems.addAll(cluster.unprotectedData()));
+        inputs.cluster().filter(_ -> !inputs.isChanging()).ifPresent(cluster -> problems.addAll(cluster.risks()));
         inputs.cluster()
                 .filter(_ -> !inputs.isChanging())
                 .ifPresent(cluster -> problems.addAll(cluster.engines().problems()));

@@ -1,8 +1,11 @@
 package io.skep.cli.health;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.exposure.BypassedFirewalls;
+import io.skep.cli.exposure.OpenSwarmPorts;
 import io.skep.cli.health.outage.HostOutage;
 import io.skep.cli.health.outage.StoredVolume;
+import io.skep.cli.warning.StandingRisks;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.refresh.RefreshResult;
@@ -23,12 +26,14 @@ import io.skep.swarm.cluster.legacy.LegacyStatus;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.health.SwarmStatusReader;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Everything that was read from the hosts and the managers at one moment, for {@link ClusterHealth} to judge.
@@ -38,7 +43,7 @@ import java.util.TreeMap;
  * @param swarm empty if there is no swarm, or no manager responded
  * @param swarmError why no manager responded
  * @param outageSteps the next steps to take if no manager responded
- * @param unprotectedData the problems of data that is less safe than a declared volume suggests
+ * @param risks the standing risks of data, exposure and lockout
  * @param outages what each silent host takes down with it; empty if no manager responded
  */
 public record ClusterReading(
@@ -49,23 +54,39 @@ public record ClusterReading(
         Optional<String> swarmError,
         List<NextStep> outageSteps,
         List<VolumeHealth> volumes,
-        List<Problem> unprotectedData,
+        List<Problem> risks,
         List<HostOutage> outages) {
 
     /** Reads without a topology, and so without the credentials of backups and without naming lines to edit. */
     public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
-        return read(state, refresh, DeferredValues.ofState((_, _) -> Optional.empty(), state), List.of());
+        return read(
+                state,
+                refresh,
+                DeferredValues.ofState((_, _) -> Optional.empty(), state),
+                List.of(),
+                /* risks= */ List.of());
     }
 
     /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
     public static ClusterReading read(State state, RefreshResult refresh, LoadedTopology topology, Redactor redactor)
             throws InterruptedException {
         DeferredValues values = new DeferredValues(topology.resolver(), refresh.context()::outputs, redactor::register);
-        return read(state, refresh, values, topology.files());
+        List<Problem> risks =
+                new ArrayList<>(new SharedData(state, refresh.context(), topology.warningSelection()).read());
+        topology.topology()
+                .map(declared -> new StandingRisks(state, declared, topology.warningSelection()))
+                .ifPresent(standing -> risks.addAll(standing.find(topology.problems(), refresh)));
+        risks.addAll(new BypassedFirewalls(state, refresh.context(), topology.warningSelection()).read());
+        if (topology.topology().isPresent()) {
+            risks.addAll(new OpenSwarmPorts(topology.topology().get(), refresh.context(), topology.warningSelection())
+                    .read());
+            risks.addAll(ClearOverlays.read(state, topology.topology().get(), refresh.context()));
+        }
+        return read(state, refresh, values, topology.files(), risks);
     }
 
     private static ClusterReading read(
-            State state, RefreshResult refresh, DeferredValues values, List<SourceFile> files)
+            State state, RefreshResult refresh, DeferredValues values, List<SourceFile> files, List<Problem> risks)
             throws InterruptedException {
         ReadContext context = refresh.context();
         List<Address> hosts = state.resources().keySet().stream()
@@ -96,7 +117,8 @@ public record ClusterReading(
                     swarmError,
                     outageSteps,
                     volumes,
-                    UnprotectedData.read(state, context),
+                    Stream.concat(UnprotectedData.read(state, context).stream(), risks.stream())
+                            .toList(),
                     outages);
         }
     }

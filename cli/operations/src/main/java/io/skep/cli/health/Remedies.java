@@ -7,15 +7,18 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.manager.ObservedNode;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,8 +87,18 @@ record Remedies(HealthInputs inputs, List<HostHealth> hosts) {
                 ? "set the address of a new server in " + host.address() + ", and run `" + command + "`."
                 : "run `" + command + " " + Command.quote("-replace=" + host.address())
                         + "`, which deletes the machine with its disk.";
+        String emptyStarts = inputs.state().resources().values().stream()
+                .filter(stored -> stored.address().is(Kinds.VOLUME)
+                        && inputs.state()
+                                .resource(stored.address().as(Kinds.BACKUP))
+                                .isEmpty())
+                .flatMap(stored -> LocalVolumeSpec.ifLocal(stored.spec()).stream())
+                .filter(volume -> volume.hostAddress().equals(host.address()))
+                .map(volume -> " Volume " + volume.name() + " has no backups, and will start empty.")
+                .collect(Collectors.joining());
         return manual("It is the only manager. If it is lost for good, " + replacement
-                + " That deploys the topology to a new swarm, and restores the volumes from their last good backups.");
+                + " That deploys the topology to a new swarm, and restores the volumes from their last good backups."
+                + emptyStarts);
     }
 
     /**

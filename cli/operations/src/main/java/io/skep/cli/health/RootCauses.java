@@ -56,7 +56,7 @@ public final class RootCauses {
     private void explainFailure(Problem failure, ServiceStatus service, ReleaseState release) {
         Optional<Problem> own = take("service", Subject.of(SubjectKind.SERVICE, service.name()));
         List<String> effects = new ArrayList<>();
-        if (service.isDown() && ServiceCondition.of(service) != ServiceCondition.DOWN) {
+        if (service.isDown() && !service.stopped() && ServiceCondition.of(service) != ServiceCondition.DOWN) {
             effects.add("Service " + service.name() + " is down.");
         } else if (!service.isJob() && service.running() > 0) {
             effects.add("Service " + service.name() + " still runs "

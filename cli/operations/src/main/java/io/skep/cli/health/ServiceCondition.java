@@ -16,6 +16,7 @@ import java.util.Optional;
 
 /** The condition that is reported for a service. If several apply, {@link #of(ServiceStatus)} picks one. */
 public enum ServiceCondition {
+    STOPPED("stopped", "is stopped for an update"),
     UPDATE_PAUSED("update paused", "has a paused update"),
     DOWN("down", "is down"),
     NO_NODE("no node", "can run on no node"),
@@ -49,6 +50,8 @@ public enum ServiceCondition {
         boolean job = service.isJob();
         if (service.ranOnce()) {
             return COMPLETE;
+        } else if (service.stopped()) {
+            return STOPPED;
         } else if (service.updateState().endsWith("paused")) {
             return UPDATE_PAUSED;
         } else if (!job && service.running() == 0 && service.desired() > 0) {
@@ -135,7 +138,10 @@ public enum ServiceCondition {
             steps.add(NextStep.manual("Swarm repeats it. If it should run once, give it the mode replicated-job."));
         }
         String timer = "job-" + service.name();
-        if (condition == NO_NODE) {
+        if (condition == STOPPED) {
+            detail = "skep has stopped it so that its data never has two writers, and has not started it again";
+            steps = List.of(NextStep.skep("apply"));
+        } else if (condition == NO_NODE) {
             detail = "no node that is ready and active meets its constraints and platforms";
             steps = List.of(
                     service.managed()

@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
@@ -26,12 +27,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds data that is less safe than it seems, for {@code skep status}. There are four cases:
+ * Finds data that is less safe than it seems, for {@code skep status}. The cases are:
  *
  * <ul>
  *   <li>A declared volume's keeper does not run. That is the container that keeps {@code docker volume prune} from removing
  *       it.
- *   <li>A service writes to an anonymous volume, which is neither backed up nor moved.
+ *   <li>A single task writes to an anonymous volume, which a crash would lose.
+ *   <li>A single task can move away from its data. See {@link UntiedServices}.
  *   <li>The volume has backups, but no service mounts it.
  *   <li>A host that was given up has returned with a copy of its own. See {@link StrandedData}.
  * </ul>
@@ -48,7 +50,7 @@ final class UnprotectedData {
                 var anonymous = FanOut.start(() -> readAnonymous(state, context))) {
             Stream<Problem> ofVolumes = FanOut.map(volumes, volume -> read(state, context, volume)).stream()
                     .flatMap(List::stream);
-            return Stream.of(ofVolumes.toList(), anonymous.get(), stranded.get())
+            return Stream.of(UntiedServices.of(state), ofVolumes.toList(), anonymous.get(), stranded.get())
                     .flatMap(List::stream)
                     .distinct()
                     .toList();
@@ -62,7 +64,8 @@ final class UnprotectedData {
         List<TaskFiles> files =
                 searches.stream().flatMap(search -> search.files().stream()).toList();
         return Stream.concat(
-                        FilesAtRisk.byService(files).stream().map(atRisk -> problem(state, atRisk)),
+                        FilesAtRisk.byService(files).stream()
+                                .flatMap(atRisk -> problem(state, context, atRisk).stream()),
                         searches.stream().flatMap(search -> search.failure().stream()))
                 .toList();
     }
@@ -81,16 +84,24 @@ final class UnprotectedData {
         }
     }
 
-    private static Problem problem(State state, FilesAtRisk atRisk) {
-        boolean isManaged = state.resources().keySet().stream()
-                .anyMatch(address -> address.is(Kinds.SERVICE)
-                        && ObjectNames.dockerName(address).equals(atRisk.service()));
-        return Problem.warning(
-                "volume",
-                Subject.of(SubjectKind.SERVICE, atRisk.service()),
-                "Service " + atRisk.service() + " has data in an anonymous volume",
-                "the files in " + atRisk.paths() + " are not backed up or moved, and are lost with the task",
-                Problem.manual(isManaged ? atRisk.howToKeep() : atRisk.howToCopy()));
+    /** Of a service that skep does not manage, only the tasks that were found tell whether it has several. */
+    private static Optional<Problem> problem(State state, ReadContext context, FilesAtRisk atRisk) {
+        Optional<Entries> managed = state.resources().values().stream()
+                .filter(stored -> stored.address().is(Kinds.SERVICE)
+                        && ObjectNames.dockerName(stored.address()).equals(atRisk.service()))
+                .map(stored -> context.observed(stored.address()) instanceof Observed.Present present
+                        ? present.values()
+                        : stored.spec())
+                .findFirst();
+        boolean matters = managed.map(atRisk.files().getFirst()::matterTo)
+                .orElse(atRisk.files().stream().map(TaskFiles::task).distinct().count() == 1);
+        return Optional.of(Problem.warning(
+                        "volume",
+                        Subject.of(SubjectKind.SERVICE, atRisk.service()),
+                        "Service " + atRisk.service() + " has data in an anonymous volume",
+                        "the files in " + atRisk.paths() + " are lost if its task crashes or its host fails",
+                        managed.isPresent() ? List.of(atRisk.restart()) : Problem.manual(atRisk.howToMount())))
+                .filter(_ -> matters);
     }
 
     private static List<Problem> read(State state, ReadContext context, Address address) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.skep.cli.health.outage.NewestSnapshot;
 import io.skep.cli.health.outage.StoredVolume;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.FailureMessage;
@@ -23,7 +24,6 @@ import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.timer.BackupRecord;
-import io.skep.provision.timer.OutdatedBackupScripts;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
 import java.util.ArrayList;
@@ -136,7 +136,10 @@ public record VolumeHealth(
         List<Problem> problems = new ArrayList<>();
         Subject subject = Subject.of(SubjectKind.VOLUME, name);
         if (status != Status.ACTIVE && !inputs.isChanging()) {
-            problems.add(inactive(subject, remedies));
+            problems.add(
+                    status == Status.LOST && isImplied(inputs)
+                            ? lostForGood(subject, inputs)
+                            : inactive(subject, remedies));
         }
         Address backup = address.as(Kinds.BACKUP);
         boolean installed = inputs.observed(backup).orElse(null) instanceof Observed.Present;
@@ -147,10 +150,25 @@ public record VolumeHealth(
                     "backup",
                     subject,
                     "The backup script of volume " + name + " is outdated",
-                    OutdatedBackupScripts.FLAW,
-                    List.of(NextStep.skep("apply", "-replace=" + backup))));
+                    "it counts snapshots as good that may be torn",
+                    remedies.apply()));
         }
         return problems;
+    }
+
+    private boolean isImplied(HealthInputs inputs) {
+        return inputs.observed(address).orElse(null) instanceof Observed.Present present
+                && LocalVolumeSpec.of(present.values()).implied();
+    }
+
+    private Problem lostForGood(Subject subject, HealthInputs inputs) {
+        boolean isHostGone = inputs.observed(host).orElse(null) instanceof Observed.Absent;
+        return Problem.error(
+                "volume",
+                subject,
+                "Volume " + name + " is lost",
+                "no host has its data, so its services can only start empty",
+                List.of(NextStep.skep("apply", isHostGone ? PlanOptions.lostOption(host) : "-replace=" + address)));
     }
 
     /** Reports a volume that no task can use. If the volume's host is broken, the advice starts with that host. */

@@ -17,8 +17,10 @@ import io.skep.swarm.impact.HostImpact;
 import io.skep.swarm.impact.SwarmImpact;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.volume.PlaceVolume;
 import io.skep.swarm.volume.copy.EraseOldCopy;
 import io.skep.swarm.volume.copy.RestoreOldCopy;
+import io.skep.swarm.volume.copy.RestoreVolume;
 import io.skep.swarm.volume.copy.StrandedCopy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,8 +136,17 @@ final class Expectation {
         return index.plan().steps().stream().anyMatch(planned -> switch (planned.step()) {
             case RestoreOldCopy restore -> restore.copy().equals(name);
             case EraseOldCopy erase -> erase.copy().equals(name);
+            case PlaceVolume place -> isOldCopyOfNewVolume(name, place.address());
+            case RestoreVolume restore -> isOldCopyOfNewVolume(name, restore.address());
             default -> false;
         });
+    }
+
+    private boolean isOldCopyOfNewVolume(String name, Address volume) {
+        return index.spec(volume)
+                .flatMap(LocalVolumeSpec::ifLocal)
+                .filter(spec -> !volumes.containsKey(spec.name()) && name.startsWith(spec.name() + ".old-"))
+                .isPresent();
     }
 
     /** Returns whether a step is there to rename the stranded copy that has this name on a host. */

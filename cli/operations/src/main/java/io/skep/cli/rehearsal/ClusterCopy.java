@@ -159,7 +159,7 @@ public final class ClusterCopy implements AutoCloseable {
                 CredentialStore.NONE,
                 _ -> Optional.empty(),
                 new TopologyValueResolver(
-                        real.directory(), Map.of(), new ProviderBlocks(real.providers()), TreeMap::new),
+                        real.directory(), Map.of(), new ProviderBlocks(real.providers()), List.of(), TreeMap::new),
                 listener,
                 clock,
                 ownership::lineage,

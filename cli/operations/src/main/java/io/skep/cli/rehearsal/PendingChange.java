@@ -1,11 +1,13 @@
 package io.skep.cli.rehearsal;
 
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -16,17 +18,20 @@ import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.manager.Cluster;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The change that an apply would make to the real cluster, as two sets of resources.
@@ -55,15 +60,15 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
     /** Returns the resources as they were last applied, and those that the plan imports. */
     SortedMap<Address, Resource> before(CopyDifferences differences) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
-        Map<Address, Change> changes =
-                plan.changes().stream().collect(Collectors.toMap(Change::address, change -> change));
+        Map<Address, Change> changes = plan.changes().stream().collect(Collectors.toMap(Change::address, each -> each));
         for (ResourceState stored : state.resources().values()) {
             Address address = stored.address();
             // The source of an earlier build is gone, so the copy gets the finished image instead.
             if (!address.isDeposed()
                     && !address.kind().equals(ImageType.KIND)
                     && stored.status() != ResourceStatus.CREATING) {
-                Entries spec = withMountedFile(stored, changes.getOrDefault(address, new Change.NoOp(address)));
+                Change change = changes.getOrDefault(address, new Change.NoOp(address));
+                Entries spec = withOutsideValues(withMountedFile(stored, change), change);
                 if (stored.isPending()) {
                     differences.add(
                             address, "The last apply did not finish, so the copy may start from other settings.");
@@ -98,6 +103,28 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
         return stored.spec()
                 .with(MountedFiles.TEXT, applied.get(MountedFiles.TEXT))
                 .with(MountedFiles.BINARY, applied.get(MountedFiles.BINARY));
+    }
+
+    /** Returns a stored spec with its stack's values from env files and the shell, which the swarm or the topology has. */
+    private Entries withOutsideValues(Entries stored, Change change) {
+        if (OpaqueValues.leaves(stored).noneMatch(OutsideSecrets::isOutside)) {
+            return stored;
+        }
+        SecretDigest digests = new SecretDigest(state.lineage());
+        Map<String, Value> byDigest = new HashMap<>();
+        Stream.concat(change.valuesBefore().stream(), configured(change.address()).map(Resource::spec).stream())
+                .flatMap(OpaqueValues::leaves)
+                .filter(Value.Secret.class::isInstance)
+                .flatMap(secret -> OpaqueValues.leaves(OpaqueValues.reveal(secret)))
+                .forEach(value -> byDigest.put(digests.of(value), value));
+        return (Entries) unmask(stored, byDigest);
+    }
+
+    private static Value unmask(Value value, Map<String, Value> byDigest) {
+        Value content = value instanceof Value.Masked masked ? byDigest.get(masked.digest()) : null;
+        return content != null && value instanceof Value.Masked masked && OutsideSecrets.isOutside(masked)
+                ? new Value.Secret(content, masked.source())
+                : OpaqueValues.mapElements(value, inner -> unmask(inner, byDigest));
     }
 
     /** Returns the resources once the plan is applied. Whatever the plan leaves alone stays as it is in {@code before}. */

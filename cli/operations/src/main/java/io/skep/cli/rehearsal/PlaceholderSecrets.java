@@ -3,6 +3,7 @@ package io.skep.cli.rehearsal;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.provider.object.StoredSecret;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.resource.Address;
@@ -66,7 +67,8 @@ final class PlaceholderSecrets {
         Value shape = Values.revealed(configured);
         return switch (value) {
             // A service does not start with a placeholder for its settings.
-            case Value.Secret secret when MountedFiles.pathOf(secret).isPresent() -> secret;
+            case Value.Secret secret
+            when MountedFiles.pathOf(secret).isPresent() || OutsideSecrets.isOutside(secret) -> secret;
             case Value.Secret secret -> placeholder(digest(value), secret.inner());
             case Value.Masked _ -> placeholder(digest(value), shape);
             case Value.Later _

@@ -1,5 +1,6 @@
 package io.skep.cli.simulation;
 
+import io.skep.drivers.host.login.LoginScript;
 import io.skep.plans.hook.RunHook;
 import io.skep.plans.log.DebugLog;
 import io.skep.plans.remote.Command;
@@ -11,12 +12,17 @@ import io.skep.plans.simulated.Fate;
 import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.LatencyProbe;
 import io.skep.provision.doctor.SimulatedInspection;
+import io.skep.provision.firewall.swarm.NodeContacts;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.fake.FakeSwarm;
+import io.skep.swarm.service.database.DataDirectory;
 import io.skep.swarm.service.mount.SimulatedTaskFiles;
 import io.skep.swarm.volume.bind.BindSurvey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A connection to one simulated host. Operations complete immediately, unless the fleet injects a fault or the host is
@@ -139,7 +145,16 @@ final class SimulatedConnection implements Connection {
                 .respond(command)
                 .or(() -> SimulatedTaskFiles.respond(
                         command, host.engine()::runningTasks, new SimulatedDisk(fleet, host)::read))
+                .or(() -> DataDirectory.simulate(command, new SimulatedDisk(fleet, host)::read))
+                .or(() -> listNodes(host, command))
                 .or(() -> fleet.repositories().respond(command))
+                .or(() -> LoginScript.simulate(
+                        command,
+                        () -> fleet.machines()
+                                .findByNumber(machineNumber)
+                                .orElseThrow()
+                                .authorizedKeys(),
+                        keys -> fleet.machines().authorize(machineNumber, keys)))
                 .or(() -> host.computer().respond(command, fleet.kinds()))
                 .map(fleet.links()::applyPortBlocks)
                 .map(response -> SimulatedInspection.withClock(command, response, fleet.timeOn(host)))
@@ -155,6 +170,23 @@ final class SimulatedConnection implements Connection {
                 .orElseThrow(() -> new IllegalStateException(
                         "simulated hosts do not support this command; add it to its kind or to SimulatedEngine: "
                                 + command));
+    }
+
+    private static Optional<CommandResult> listNodes(SimulatedHost host, Command command) {
+        if (!command.equals(NodeContacts.COMMAND)) {
+            return Optional.empty();
+        }
+        FakeSwarm swarm = host.engine().swarm();
+        if (swarm == null || !host.computer().isEngineRunning()) {
+            return Optional.of(new CommandResult(1, "", "This node is not a swarm manager.\n"));
+        }
+        swarm.reconcile();
+        String nodes = swarm.objects("nodes").stream()
+                .map(NodeView::new)
+                .map(node -> String.join(
+                        "|", node.id(), node.hostname(), node.state(), node.isOutOfContact() ? "Unreachable" : ""))
+                .collect(Collectors.joining("\n"));
+        return Optional.of(new CommandResult(0, "5\n" + nodes, ""));
     }
 
     @Override

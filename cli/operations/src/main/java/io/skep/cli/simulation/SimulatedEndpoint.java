@@ -9,12 +9,14 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Determines from a host's outputs which simulated machine they refer to. */
 public final class SimulatedEndpoint {
 
-    private record Keys(String hostKey, Optional<String> key) {}
+    private record Keys(String hostKey, Optional<String> key, List<String> extraKeys) {}
 
     private static final SpecReader<Keys> KEYS = SpecReader.of(Keys.class);
 
@@ -33,11 +35,11 @@ public final class SimulatedEndpoint {
     }
 
     /**
-     * Checks the SSH key as a real login would. Fails unless the private key in the host's outputs matches the
-     * authorized public key. An empty authorized key accepts any login.
+     * Checks the SSH key as a real login would. Fails unless a private key in the host's outputs matches an
+     * authorized public key. A machine without authorized keys accepts any login.
      */
-    static void authenticate(String name, Entries outputs, String authorizedKey) throws RemoteException {
-        if (authorizedKey.isEmpty()) {
+    static void authenticate(String name, Entries outputs, List<String> authorized) throws RemoteException {
+        if (authorized.isEmpty()) {
             return;
         }
         Path key = KEYS.read(outputs)
@@ -45,9 +47,17 @@ public final class SimulatedEndpoint {
                 .map(Path::of)
                 .orElseThrow(() -> new RemoteException(name + ": permission denied: no SSH key was offered", false));
         try {
-            if (SshKey.publicKeyOf(key).filter(authorizedKey::startsWith).isEmpty()) {
-                throw new RemoteException(name + ": permission denied: SSH key " + key + " is not authorized", false);
+            for (Path offered : Stream.concat(
+                            Stream.of(key),
+                            KEYS.read(outputs).extraKeys().stream().map(Path::of))
+                    .toList()) {
+                if (SshKey.publicKeyOf(offered)
+                        .filter(line -> authorized.stream().anyMatch(each -> each.startsWith(line)))
+                        .isPresent()) {
+                    return;
+                }
             }
+            throw new RemoteException(name + ": permission denied: SSH key " + key + " is not authorized", false);
         } catch (IOException e) {
             throw new RemoteException(name + ": cannot read SSH key " + key + ": " + e, false);
         }

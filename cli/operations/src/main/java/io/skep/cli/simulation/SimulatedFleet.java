@@ -440,8 +440,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                 name,
                 outputs,
                 machines.findByNumber(machineNumber)
-                        .map(SimulatedMachine::authorizedKey)
-                        .orElse(""));
+                        .map(SimulatedMachine::authorizedKeys)
+                        .orElse(List.of()));
         return new SimulatedConnection(this, machineNumber, name);
     }
 

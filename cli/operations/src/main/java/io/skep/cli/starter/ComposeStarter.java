@@ -10,8 +10,8 @@ import io.skep.swarm.stack.adapt.DataGroup.HostPath;
 import io.skep.swarm.stack.adapt.HostPorts;
 import io.skep.swarm.stack.propose.AdaptedStack;
 import io.skep.swarm.stack.propose.GroupedNotes;
-import io.skep.swarm.stack.propose.SiteRequest;
 import io.skep.swarm.stack.propose.StackAdapter;
+import io.skep.swarm.stack.propose.StackRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,14 +44,22 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
             List<String> tasks) {
 
         StarterReport(String file, AdaptedStack stack, List<String> contents, List<String> tasks) {
-            this(file, stack.composeFiles().getFirst(), contents, stack.notes(), stack.warnings(), tasks);
+            this(file, stack.composeFiles().getFirst(), contents, notes(file, stack), stack.warnings(), tasks);
+        }
+
+        private static List<GroupedNotes> notes(String file, AdaptedStack stack) {
+            List<GroupedNotes> notes = new ArrayList<>(stack.notes());
+            if (!stack.closedPorts().isEmpty()) {
+                notes.add(GroupedNotes.aboutProject("To open a port, see " + file + ", or delete it and add -open."));
+            }
+            return notes;
         }
     }
 
     /** Writes a first topology, or nothing if it fails with {@link UserError}. */
-    public StarterReport write(String file, List<String> composeFiles, List<String> sites, List<StarterHost> hosts) {
+    public StarterReport write(String file, StackRequest request, List<StarterHost> hosts) {
         StarterHost firstHost = hosts.getFirst();
-        AdaptedStack stack = adapt(composeFiles, sites);
+        AdaptedStack stack = adapt(request, /* hasFirewalls= */ true);
         StarterTopology topology = new StarterTopology(stack, hosts);
         writeNew(file, topology.text());
 
@@ -73,10 +81,10 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
      *
      * @param requestedFile the file to write, instead of one that is named after the stack
      */
-    public Optional<StarterReport> add(
-            Optional<String> requestedFile, List<String> composeFiles, List<String> sites, List<BlockType> types) {
+    public Optional<StarterReport> add(Optional<String> requestedFile, StackRequest request, List<BlockType> types) {
         return ExistingTopology.in(directory, types).map(existing -> {
-            AdaptedStack stack = adapt(composeFiles, sites);
+            // The topology is not evaluated, so its firewalls may be missing or open.
+            AdaptedStack stack = adapt(request, /* hasFirewalls= */ false);
             return add(existing, stack, requestedFile.orElse(stack.name() + ".hcl"));
         });
     }
@@ -111,8 +119,8 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
             contents.addAll(siteContents(stack, topology));
             tasks.add(firewallTask("the firewall of " + labels(topology.proxyHosts()), StarterTopology.PROXY_PORTS));
         }
-        if (!stack.publicPorts().isEmpty()) {
-            tasks.add(firewallTask("each host's firewall", stack.publicPorts()));
+        if (!stack.openPorts().isEmpty()) {
+            tasks.add(firewallTask("each host's firewall", stack.openPorts()));
         }
         if (!topology.labels().isEmpty()) {
             tasks.add("Add this line to the swarm block of " + topology.home().label() + ":\n" + topology.labels());
@@ -127,11 +135,9 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
         return new StarterReport(file, stack, contents, tasks);
     }
 
-    private AdaptedStack adapt(List<String> composeFiles, List<String> sites) {
+    private AdaptedStack adapt(StackRequest request, boolean hasFirewalls) {
         return StackAdapter.adapt(
-                new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()),
-                composeFiles,
-                sites.stream().map(SiteRequest::parse).toList());
+                new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()), request, hasFirewalls);
     }
 
     private void writeNew(String file, String text) {

@@ -67,7 +67,7 @@ final class StarterTopology {
         blocks.add(heading());
         hosts.getFirst().driver().map(StarterDriver::variables).ifPresent(blocks::addAll);
         blocks.add("# A firewall admits SSH, the swarm's own traffic and the ports that it lists.\n"
-                + host(hosts.getFirst()));
+                + closedPortsAdvice() + host(hosts.getFirst()));
         hosts.stream().skip(1).map(this::host).forEach(blocks::add);
         blocks.add(stack());
         if (!stack.sites().isEmpty()) {
@@ -95,6 +95,17 @@ final class StarterTopology {
         return String.join("\n", blocks);
     }
 
+    private String closedPortsAdvice() {
+        if (stack.closedPorts().isEmpty()) {
+            return "";
+        }
+        boolean isCloud =
+                hosts.getFirst().driver().flatMap(StarterDriver::cloud).isPresent();
+        return "# The stack's other ports are closed: " + String.join(", ", stack.closedPorts())
+                + ".\n# To open one, add a line to each firewall" + (isCloud ? ", and the port to each open_ports" : "")
+                + ": allow { ports = " + list(stack.closedPorts().subList(0, 1)) + " }\n";
+    }
+
     private String heading() {
         return "# Deploys " + stack.composeFiles().getFirst()
                 + " on a swarm. After an edit of either file, run `skep apply`.\n";
@@ -102,7 +113,7 @@ final class StarterTopology {
 
     private String host(StarterHost host) {
         List<String> ports = new ArrayList<>(proxyHosts().contains(host) ? PROXY_PORTS : List.of());
-        ports.addAll(stack.publicPorts());
+        ports.addAll(stack.openPorts());
         String role = "role = \"" + (host.isManager() ? "manager" : "worker") + "\"";
         String swarm = host.equals(home()) && !labels().isEmpty()
                 ? "swarm {\n" + role + "\n" + labels() + "\n}\n"
@@ -172,6 +183,10 @@ final class StarterTopology {
             body.append("# The proxy serves these ports, so they are not published.\nproxied = "
                     + list(adaptation.proxied()) + "\n");
         }
+        adaptation
+                .published()
+                .ifPresent(ports -> body.append("# No other port is published. To open one, add the host's port here,"
+                        + " to each firewall, and to a cloud's open_ports.\npublished = " + list(ports) + "\n"));
         if (!adaptation.unpublished().isEmpty()) {
             body.append(
                     "# Only other services reach these ports.\nunpublished = " + list(adaptation.unpublished()) + "\n");
@@ -296,7 +311,6 @@ final class StarterTopology {
                 #   repository = "s3:https://s3.example.org/backups/%s/%s"
                 #   password   = environment("BACKUP_PASSWORD")
                 #   schedule   = "0 3 * * *"
-                #   stop       = true
                 #   environment = {
                 #     AWS_ACCESS_KEY_ID     = environment("BACKUP_KEY_ID")
                 #     AWS_SECRET_ACCESS_KEY = environment("BACKUP_SECRET_KEY")

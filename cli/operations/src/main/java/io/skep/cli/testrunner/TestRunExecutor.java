@@ -2,6 +2,8 @@ package io.skep.cli.testrunner;
 
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.warning.ConsentGate;
+import io.skep.cli.warning.NewRisks;
 import io.skep.plans.core.apply.ApplyOperation;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.config.Directives.Check;
@@ -22,6 +24,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hcl.diagnostic.WarningTag;
 import io.skep.plans.hcl.syntax.Documents;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -34,6 +37,7 @@ import io.skep.plans.testing.TestRun;
 import io.skep.plans.testing.TestRunResult;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.Acceptance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -42,6 +46,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Executes one {@code run} block of a test file: loads the topology, injects the simulated events of its {@code world}
@@ -218,7 +223,27 @@ final class TestRunExecutor {
         }
         boolean passed = planResult.plan().isEmpty()
                 || satisfiesPolicies(planResult.plan().get(), loaded.policies(), planResult.values());
-        return planResult.plan().filter(_ -> passed);
+        return planResult.plan().filter(_ -> passed).filter(_ -> hasConsent(planResult, loaded));
+    }
+
+    /** A run fails where the command would be refused, unless it expects a resource of that hazard to fail. */
+    private boolean hasConsent(PlanResult result, LoadedTopology loaded) {
+        Plan created = result.plan().orElseThrow();
+        List<Diagnostic> warnings = Stream.concat(loaded.problems().stream(), created.warnings().stream())
+                .toList();
+        Plan judged = ConsentGate.DEFAULT.recordIn(created.withWarnings(
+                new NewRisks(result, loaded.problems(), sandbox::state, /* isStateInClear= */ false).judge(warnings),
+                loaded.warningSelection().acceptances()));
+        List<Diagnostic> obstacles = ConsentGate.DEFAULT.obstacles(judged.warnings(), judged);
+        for (Diagnostic hazard : obstacles) {
+            WarningTag tag = hazard.tag().orElseThrow();
+            if (tag.resources().stream().map(Address::parse).noneMatch(evaluation::acceptIfExpected)) {
+                evaluation.report(Diagnostic.error("Plan refused", ConsentGate.reason(List.of(hazard)) + ".")
+                        .withHint("Remove its cause. To take the risk, add the ID to `" + Acceptance.ARGUMENT
+                                + "` in the block."));
+            }
+        }
+        return obstacles.isEmpty();
     }
 
     private boolean satisfiesPolicies(Plan createdPlan, Collection<Policy> policies, UnaryOperator<Value> values) {

@@ -33,26 +33,16 @@ public final class CommandWarnings {
                     "Add the image with `-image`.")
             .outsidePlans();
 
-    public static final WarningType SECRETS_IN_GENERATIONS = WarningType.hazard(
-                    Risk.EXPOSURE,
-                    "secrets-in-generations",
-                    "Earlier generations hold secrets",
-                    "The apply removed sensitive values from the current state. The snapshots and journals of"
-                            + " earlier generations hold them in clear until later runs replace those generations. So may"
-                            + " saved plans, logs of earlier runs, backups of the state, and old versions that the backend"
-                            + " keeps.",
-                    "Rotate the values. `skep state generations` lists the generations.")
-            .outsidePlans();
-
     public static final WarningType STATE_COPY_NOT_REKEYED = WarningType.hazard(
                     Risk.EXPOSURE,
                     "state-copy-not-rekeyed",
                     "Old copy is not re-encrypted",
-                    "`skep state rekey` re-encrypts the state, its generations and its history. It does not touch"
-                            + " backups in `.skep`, old versions that the backend itself keeps, or records that it cannot"
-                            + " read. Those may be readable without the current key.",
+                    "`skep state rekey` re-encrypts the state, its generations, its history and their copies in"
+                            + " `.skep`. It cannot reach old versions that the backend itself keeps, or files that it"
+                            + " cannot read. Those may be readable without the current key.",
                     "Delete the copies that you no longer need.")
-            .outsidePlans();
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType BACKUP_ARCHIVE_LEFT = WarningType.hazard(
                     Risk.EXPOSURE,
@@ -61,7 +51,8 @@ public final class CommandWarnings {
                     "`skep swarm backup` failed after it may have written its archive on a manager. That archive"
                             + " is not encrypted, and contains the swarm's keys.",
                     "Delete the file on the manager, or back up the same manager again, which removes it.")
-            .outsidePlans();
+            .outsidePlans()
+            .withoutRefusal();
 
     public static final WarningType HISTORY_INCOMPLETE = WarningType.notice(
                     "history-incomplete",

@@ -9,6 +9,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.rules.InstalledVersions;
+import io.skep.provision.wireguard.ClearJoins;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +17,14 @@ import java.util.Set;
 
 /**
  * Gives the warnings about engine versions that only an apply can know, as its plan would have given them. A hazard is
- * told before the first step that it concerns, and with {@code -strict} that step fails.
+ * told before the first step that it concerns, and that step fails if the hazard needs consent.
  */
 public final class LateWarnings implements LateCheck.Watch {
 
     private final Plan plan;
     private final InstalledVersions versions;
-    private final boolean strict;
+    private final ConsentGate gate;
+    private final ClearJoins clearJoins;
     private final Set<Optional<String>> toldHints = new HashSet<>();
 
     /** The versions for which {@link #hazards} were worked out. That takes long in a large fleet, which has few versions. */
@@ -30,19 +32,33 @@ public final class LateWarnings implements LateCheck.Watch {
 
     private List<Diagnostic> hazards = List.of();
 
-    private LateWarnings(Plan plan, InstalledVersions versions, boolean strict) {
+    private LateWarnings(Plan plan, InstalledVersions versions, ConsentGate gate, ClearJoins clearJoins) {
+        this.clearJoins = clearJoins;
         this.plan = plan;
         this.versions = versions;
-        this.strict = strict;
+        this.gate = gate;
     }
 
-    public static LateCheck check(boolean strict) {
-        return (plan, resources, context, refreshed) ->
-                new LateWarnings(plan, new InstalledVersions(plan, resources, context, refreshed), strict);
+    public static LateCheck check(ConsentGate gate) {
+        return (plan, resources, context, refreshed) -> new LateWarnings(
+                plan,
+                new InstalledVersions(plan, resources, context, refreshed),
+                gate,
+                new ClearJoins(resources, context));
     }
 
     @Override
-    public synchronized void beforeStep(Step step, ApplyContext context) {
+    public boolean accepts(Diagnostic hazard) {
+        return gate.obstacles(List.of(hazard), plan).isEmpty();
+    }
+
+    @Override
+    public void beforeStep(Step step, ApplyContext context) throws InterruptedException {
+        clearJoins.check(step, context);
+        checkVersions(step, context);
+    }
+
+    private synchronized void checkVersions(Step step, ApplyContext context) {
         boolean joins = versions.joins(step.address());
         if (!joins && !InstalledVersions.mayConcern(step.address())) {
             return;
@@ -51,10 +67,10 @@ public final class LateWarnings implements LateCheck.Watch {
             if (!joins && !resources(hazard).contains(step.address().toString())) {
                 continue;
             }
-            if (strict) {
+            List<Diagnostic> obstacles = gate.obstacles(List.of(hazard), plan);
+            if (!obstacles.isEmpty()) {
                 throw new UserError(
-                        "-strict is set, and the topology does not accept the hazard "
-                                + hazard.tag().orElseThrow().id() + ", which only the installed engines have shown",
+                        ConsentGate.reason(obstacles) + ", which only the installed engines have shown",
                         NextStep.skep("plan"));
             }
             if (toldHints.add(hazard.hint())) {

@@ -8,8 +8,6 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.warning.Acceptance;
 import io.skep.plans.warning.CatalogWarnings;
 import io.skep.plans.warning.WarningType;
-import io.skep.provision.warning.SettingWarnings;
-import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,8 +26,9 @@ public record WarningSelection(List<Acceptance> acceptances) {
     /** The selection for a topology that accepts nothing. */
     public static final WarningSelection NONE = new WarningSelection(List.of());
 
-    private static final Comparator<Diagnostic> WORST_LAST =
-            Comparator.comparing(Diagnostic::isError).thenComparing(Diagnostic::risk);
+    private static final Comparator<Diagnostic> WORST_LAST = Comparator.comparing(Diagnostic::isError)
+            .thenComparing(Diagnostic::refuses)
+            .thenComparing(Diagnostic::risk);
 
     public WarningSelection {
         acceptances = List.copyOf(acceptances);
@@ -38,24 +37,14 @@ public record WarningSelection(List<Acceptance> acceptances) {
     /** Returns the diagnostics that are not accepted. */
     public List<Diagnostic> unaccepted(List<Diagnostic> diagnostics) {
         List<Diagnostic> remaining = diagnostics.stream()
-                .filter(diagnostic -> !isSuperseded(diagnostic, diagnostics))
-                .filter(diagnostic -> acceptances.stream().noneMatch(acceptance -> acceptance.accepts(diagnostic)))
+                .filter(diagnostic -> acceptances.stream().noneMatch(acceptance -> hides(acceptance, diagnostic)))
                 .toList();
         return merged(remaining).stream().sorted(WORST_LAST).toList();
     }
 
-    /**
-     * Returns whether this is the notice about a closed port, and there is also a hazard about the same resources. The
-     * notice says that the closed port may be intended, which would contradict the hazard.
-     */
-    private static boolean isSuperseded(Diagnostic diagnostic, List<Diagnostic> all) {
-        if (!SettingWarnings.PUBLISHED_PORT_CLOSED.matches(diagnostic)) {
-            return false;
-        }
-        Optional<List<String>> resources = diagnostic.tag().map(WarningTag::resources);
-        return all.stream()
-                .filter(ServiceWarnings.PUBLIC_PORT_CLOSED::matches)
-                .anyMatch(hazard -> hazard.tag().map(WarningTag::resources).equals(resources));
+    /** An {@code -accept} option covers every resource, so the user must still see what it lets pass. */
+    private static boolean hides(Acceptance acceptance, Diagnostic diagnostic) {
+        return acceptance.location().isPresent() && acceptance.accepts(diagnostic);
     }
 
     /**
@@ -107,9 +96,9 @@ public record WarningSelection(List<Acceptance> acceptances) {
 
     /** An entry in a module is read once for each instance, and is used if any of them needs it. */
     private List<Diagnostic> unusedAcceptances(List<Diagnostic> warnings) {
-        Map<SourceRange, List<Acceptance>> byEntry = acceptances.stream()
+        Map<String, List<Acceptance>> byEntry = acceptances.stream()
                 .filter(WarningSelection::isExpectedInPlans)
-                .collect(Collectors.groupingBy(Acceptance::location, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(Acceptance::origin, LinkedHashMap::new, Collectors.toList()));
         return byEntry.values().stream()
                 .filter(instances -> !acceptsAny(instances, warnings))
                 .map(instances -> unusedWarning(instances.getFirst()))
@@ -129,9 +118,10 @@ public record WarningSelection(List<Acceptance> acceptances) {
 
     private static Diagnostic unusedWarning(Acceptance acceptance) {
         String id = acceptance.id();
+        SourceRange entry = acceptance.location().orElseThrow();
         if (WarningCatalog.find(id).isEmpty()) {
             return CatalogWarnings.UNUSED_ACCEPTANCE
-                    .at(acceptance.location(), "No warning has the ID \"" + id + "\".")
+                    .at(entry, "No warning has the ID \"" + id + "\".")
                     .withHint("Run `skep explain warnings` to list them.")
                     .suggesting(
                             id,
@@ -139,9 +129,7 @@ public record WarningSelection(List<Acceptance> acceptances) {
         }
         boolean isForTopology = acceptance.blocks().isEmpty();
         return CatalogWarnings.UNUSED_ACCEPTANCE
-                .at(
-                        acceptance.location(),
-                        "This plan has no warning " + id + (isForTopology ? "." : " about this block."))
+                .at(entry, "This plan has no warning " + id + (isForTopology ? "." : " about this block."))
                 .withHint(
                         isForTopology
                                 ? "Remove the entry."
@@ -170,6 +158,6 @@ public record WarningSelection(List<Acceptance> acceptances) {
                         warning.tag().orElseThrow().resources().stream(), other.resources().stream())
                 .distinct()
                 .toList();
-        return warning.asWarning(other.about(resources));
+        return warning.asWarning((warning.refuses() ? warning.tag().orElseThrow() : other).about(resources));
     }
 }

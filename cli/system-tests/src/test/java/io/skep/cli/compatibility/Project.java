@@ -98,6 +98,33 @@ final class Project {
         return JsonShape.documents(run(arguments)).getLast();
     }
 
+    /** The first apply after an upgrade may update backup scripts and tie services to their volumes, and does nothing else. */
+    void assertEmptyPlanAfterUpgrade() {
+        if (execute("plan", "-detailed-exitcode", "-out=upgrade.plan").exit() == 0) {
+            return;
+        }
+        for (JsonNode resource : json("show", "-json", "upgrade.plan").path("resource_changes")) {
+            JsonNode before = resource.at("/change/before");
+            JsonNode after = resource.at("/change/after");
+            List<String> changed = after.propertyNames().stream()
+                    .filter(field -> !after.path(field).equals(before.path(field)))
+                    .toList();
+            boolean isExpected = switch (resource.path("type").asString()) {
+                case "backup" ->
+                    changed.equals(List.of("status"))
+                            && before.path("status").asString().equals("outdated");
+                case "volume" -> before.isNull() && after.path("implied").asBoolean(false);
+                case "service" -> changed.equals(List.of("constraints"));
+                default -> false;
+            };
+            if (!isExpected && !resource.at("/change/actions/0").asString().equals("no-op")) {
+                throw new AssertionError("The upgrade changes " + changed + " of " + resource);
+            }
+        }
+        run("apply", "upgrade.plan");
+        assertEmptyPlan();
+    }
+
     void assertEmptyPlan() {
         run("plan", "-detailed-exitcode");
     }

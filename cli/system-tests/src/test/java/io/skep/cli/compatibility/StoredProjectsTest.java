@@ -94,6 +94,30 @@ class StoredProjectsTest {
     }
 
     @Test
+    void a_saved_plan_of_format_9_needs_consent_to_the_hazards_that_refuse_today() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-9-hazards.json"), project.file("next.plan"));
+
+        assertThat(project.json("show", "-json", "next.plan").path("warnings"))
+                .extracting(warning -> warning.path("id").asString() + " " + warning.path("refuses"))
+                .containsExactlyInAnyOrder("compose-host-access-ignored false", "port-on-all-addresses true");
+        project.expectExit(8, "apply", "next.plan");
+        project.run("apply", "-accept=port-on-all-addresses", "next.plan");
+    }
+
+    @Test
+    void a_saved_plan_of_format_10_keeps_its_consent() throws Exception {
+        Project project = new Project(target);
+        Files.copy(Path.of("src/test/resources/formats/plan-10.json"), project.file("next.plan"));
+
+        assertThat(project.json("show", "-json", "next.plan")
+                        .at("/accepted_warnings/0/location")
+                        .asString())
+                .isEqualTo("-accept");
+        project.run("apply", "next.plan");
+    }
+
+    @Test
     void a_kept_release_of_format_1_has_its_services() throws Exception {
         KeptRelease release = new KeptRelease(
                 EngineJson.parse(Files.readString(Path.of("src/test/resources/formats/kept-release-1.json"))));
@@ -228,6 +252,6 @@ class StoredProjectsTest {
     /** The empty plan shows that the state holds nothing else. */
     private static void assertDeployed(Release release, Project project) throws IOException {
         assertThat(project.run("state", "list").lines()).containsAll(release.lines("addresses"));
-        project.assertEmptyPlan();
+        project.assertEmptyPlanAfterUpgrade();
     }
 }

@@ -235,10 +235,10 @@ class AdaptedMountsTest extends CommandFixture {
     @Test
     void services_with_the_same_build_share_an_image_from_version_2() throws IOException {
         writeApp("COPY . /code");
-        write(".env", "API_TOKEN=tiger-lily\n");
+        write(".env", "FLAVOR=tiger-lily\n");
         init(
-                "web: { build: { context: ./app, args: ['TOKEN=${API_TOKEN}'] } }",
-                "worker: { build: { context: app/, dockerfile: Dockerfile, args: { TOKEN: '${API_TOKEN}' } } }",
+                "web: { build: { context: ./app, args: ['KIND=${FLAVOR}'] } }",
+                "worker: { build: { context: app/, dockerfile: Dockerfile, args: { KIND: '${FLAVOR}' } } }",
                 "debug: { build: ./app }");
         assertThat(run("plan")).contains("image.shop_web", "image.shop_debug").doesNotContain("image.shop_worker");
 

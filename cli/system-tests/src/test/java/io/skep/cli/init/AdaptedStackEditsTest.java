@@ -102,12 +102,14 @@ class AdaptedStackEditsTest extends CommandFixture {
     }
 
     @Test
-    void a_new_volume_gets_the_block_to_paste() throws IOException {
+    void a_new_volume_needs_no_block() throws IOException {
         write(
                 "compose.yaml",
                 SHOP + "  db: { image: \"postgres:17\", volumes: [\"rows:/rows\"] }\nvolumes: { rows: {} }\n");
 
-        assertThat(run(0, "plan")).contains("volume \"rows\" { name = stack.shop.volumes.rows.name host = host.NAME }");
+        assertThat(run(0, "plan"))
+                .contains("volume.shop_rows will be created", "implied = true")
+                .doesNotContain("Warning");
     }
 
     @Test
@@ -138,7 +140,7 @@ class AdaptedStackEditsTest extends CommandFixture {
 
         Files.delete(directory.resolve(".env"));
 
-        assertThat(run(1, "plan")).contains("Sensitive variable not set", "DB_PASSWORD");
+        assertThat(run(8, "plan")).contains("deployed-value-lost", "DB_PASSWORD");
     }
 
     @Test
@@ -157,9 +159,13 @@ class AdaptedStackEditsTest extends CommandFixture {
     @ParameterizedTest
     @ValueSource(
             strings = {"ROOT_PASSWORD: ${PLUM}", "db__password: \"$PLUM\"", "DB: postgres://shop:${PLUM:?}@db/shop"})
-    void a_variable_is_hidden_if_it_goes_where_a_password_does(String entry) throws IOException {
+    void a_variable_is_hidden_unless_it_is_declared_public(String entry) throws IOException {
         write("compose.yaml", SHOP.replace("DB_PASSWORD: ${DB_PASSWORD}", entry + "\n      TITLE: ${HEADING}"));
         write(".env", "PLUM=snow-drop\nHEADING=corner-shop\n");
+
+        assertThat(run(0, "plan", "-full")).contains("TITLE").doesNotContain("corner-shop", "snow-drop");
+
+        edit("topology.hcl", "adapt {", "public_variables = [\"HEADING\"]\n  adapt {");
 
         assertThat(run(0, "plan", "-full")).contains("corner-shop").doesNotContain("snow-drop");
     }
@@ -176,7 +182,7 @@ class AdaptedStackEditsTest extends CommandFixture {
                     volumes: [./uploads:/uploads, ./wiki.conf:/etc/wiki.conf]
                 """);
         write("wiki/wiki.conf", "title = wiki\n");
-        String[] init = {"init", "-compose=wiki/compose.yaml", "-site=wiki.example.org=app:80"};
+        String[] init = {"init", "-compose=wiki/compose.yaml", "-site=wiki.example.org=app:80", "-open=2222"};
         String site = "\"wiki.example.org\" = { service = stack.wiki.services.app, port = 80 }";
 
         assertThat(run(0, init)).contains("Wrote wiki.hcl", site, "allow { ports = [\"2222\"] }");

@@ -81,7 +81,7 @@ class ComposeProjectTest extends CommandFixture {
         write("docker-compose.override.yml", OVERRIDE);
         write(".env", "COMPOSE_PROFILES=post\n");
 
-        assertThat(init(0, "-compose=compose.yaml"))
+        assertThat(init(0, "-compose=compose.yaml", "-open=5432", "-open=2525"))
                 .contains(
                         "docker-compose.override.yml is part of the stack, and opens port 5432.",
                         "with COMPOSE_FILE=compose.yaml",
@@ -118,8 +118,8 @@ class ComposeProjectTest extends CommandFixture {
 
         assertThat(topology()).contains("name = \"docker\"", "env_files = [\"docker/.env\", \".env\"]");
         assertThat(output(0, "plan", "-out=a.plan") + output(0, "apply", "a.plan") + output(0, "state", "pull"))
-                .contains("db:2", "north")
-                .doesNotContain("tiger-lily");
+                .contains("db:2", "REGION")
+                .doesNotContain("tiger-lily", "north");
         Files.delete(directory.resolve(".env"));
         assertThat(output(1, "plan")).contains("File .env does not exist");
     }
@@ -281,12 +281,12 @@ class ComposeProjectTest extends CommandFixture {
     /** In quadratic time, each of these takes hours. */
     @ParameterizedTest
     @ValueSource(strings = {"0a", " ", "$$", ":$a"})
-    void a_password_is_found_after_a_very_long_word(String part) throws IOException {
+    void a_file_with_a_very_long_word_is_read(String part) throws IOException {
         writeService("environment: { DB_PASSWORD: $WORD }");
         String text = Files.readString(directory.resolve("compose.yaml"));
         write("compose.yaml", "# a://b" + part.repeat(500_000) + "\n" + text);
         write(".env", "WORD=tiger-lily\n");
 
-        assertThat(init(0, "-compose=compose.yaml")).contains("does not store or show WORD.");
+        assertThat(init(0, "-compose=compose.yaml")).doesNotContain("tiger-lily");
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -68,18 +66,19 @@ class InitComposeTest extends CommandFixture {
                         "Wrote topology.hcl:",
                         "the volumes uploads, cache, db on node-2, with no backup yet",
                         "web: Port 8080 is not published, because the proxy serves it.",
-                        "Port 2222 is open to everyone",
+                        "Port 2222 is closed without -open=2222.",
                         "db: Port 5432 is not published, because a swarm cannot limit it to 127.0.0.1.",
                         "./init.sql is mounted read-only, as a Docker config.",
                         "Other services connect to it as shop-postgres");
 
         assertThat(read("compose.yaml")).isEqualTo(SHOP);
         assertThat(read("topology.hcl"))
-                .contains("ports = [\"80\", \"443\", \"2222\"]", "# backup {")
+                .contains("ports = [\"80\", \"443\"]", "# backup {")
                 .contains("unpublished = [\"db:5432\"]")
                 .containsOnlyOnce("5432");
         succeed("fmt", "-check");
-        assertThat(output(0, "plan", "-full", "-out=first.plan"))
+        // The temporary directory's name has random digits.
+        assertThat(output(0, "plan", "-full", "-out=first.plan").replace(directory.toString(), ""))
                 .contains("shop-postgres", "on-failure")
                 .doesNotContain("Warning", "5432", "8080", "create table orders");
         succeed("apply", "first.plan");
@@ -112,25 +111,21 @@ class InitComposeTest extends CommandFixture {
         write(".env", "DB_PASSWORD=tiger-lily\nURL=postgres://shop:${DB_PASSWORD}@db\n");
         skep = skep.with(Map.of("API_TOKEN", "snow-drop"));
 
-        assertThat(init("-count=1"))
-                .contains("does not store or show API_TOKEN, DB_PASSWORD.")
-                .doesNotContain("in clear");
+        assertThat(init("-count=1")).doesNotContain("in clear");
 
         assertThat(output(0, "apply", "-auto-approve") + output(0, "state", "pull"))
                 .doesNotContain("tiger-lily", "snow-drop");
     }
 
     @Test
-    void a_password_that_cannot_be_hidden_is_named() throws IOException {
+    void a_password_on_two_lines_is_hidden_and_a_port_is_shown_whatever_its_name() throws IOException {
         writeService("environment: [DB_PASSWORD], ports: [\"${KNOCK_SECRET}:22\"]");
         write(".env", "DB_PASSWORD=tiger-lily\nKNOCK_SECRET=22022\nAPI_TOKEN=\"snow\ndrop\"\n");
         write("compose.yaml", read("compose.yaml").replace("[DB_PASSWORD]", "[DB_PASSWORD, API_TOKEN]"));
 
-        assertThat(init()).contains("API_TOKEN seems to be a password", "does not store or show DB_PASSWORD.");
+        init();
 
-        String plan = output(0, "plan", "-full");
-        ExpectedWarnings.assertRaised(StackWarnings.PASSWORD_IN_CLEAR, plan);
-        assertThat(plan).contains("KNOCK_SECRET seems to be a password").doesNotContain("tiger-lily");
+        assertThat(output(0, "plan", "-full")).contains("22022").doesNotContain("tiger-lily", "snow");
     }
 
     @Test

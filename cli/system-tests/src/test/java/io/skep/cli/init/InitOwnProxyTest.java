@@ -39,7 +39,7 @@ class InitOwnProxyTest extends CommandFixture {
     @Test
     void the_comment_on_host_ports_leads_to_a_service_that_sees_its_clients() throws IOException {
         write("compose.yaml", "name: blog\nservices: { ssh: { image: 'ssh:1', restart: always, ports: ['2222:22'] } }");
-        succeed("init", "-compose=compose.yaml", "-driver=simulated", "-count=1", "-out=main.hcl");
+        succeed("init", "-compose=compose.yaml", "-driver=simulated", "-count=1", "-open=2222", "-out=main.hcl");
         String listing = "host_ports = [\"ssh\"]";
         String label = "labels = { blog-ports = \"true\" }";
         assertThat(directory.resolve("main.hcl")).content().contains(listing, label);

@@ -43,7 +43,9 @@ class InitScreenTest extends CommandFixture {
         assertThat(screen.lines()).hasSizeLessThanOrEqualTo(21);
         assertFits(screen);
         assertThat(unwrap(screen))
-                .contains("api: Ports 8080, 8443 are open to everyone.", "web, api, db: A container gets no traffic")
+                .contains(
+                        "api: Ports 8080, 8443 are closed without -open=8080,8443.",
+                        "web, api, db: A container gets no traffic")
                 .containsOnlyOnce("healthy, and")
                 .containsOnlyOnce("backup")
                 .containsOnlyOnce("ssh-keyscan");

@@ -196,6 +196,10 @@ final class Judge {
                 && Slots.CONTENTS.stream().map(Slots::digest).noneMatch(now.get("content " + path)::equals)) {
             ASPECTS.forEach(aspect -> allow(aspect + path, now.get(aspect + path)));
         }
+        if (block.kind().equals("user") && block.is("absent")) {
+            // A deleted account never comes back, so it is gone from the host's original state.
+            first.differences(now).stream().filter(of(block)::covers).forEach(fact -> allow(fact, now.get(fact)));
+        }
         held().filter(earlier -> earlier.kind().equals("user")
                         && block.kind().equals("user")
                         && earlier.text("name").equals(block.text("name")))

@@ -7,9 +7,7 @@ import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.manager.Autolock;
-import io.skep.swarm.warning.ClusterWarnings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -119,6 +117,8 @@ final class AdvisedUser {
         Matcher restore = RESTORE_HOST.matcher(instruction);
         if (instruction.endsWith("un the command again.")) {
             return Optional.of(failedCommand);
+        } else if (instruction.contains("unless skep has the current one")) {
+            environment.remove(Autolock.KEY_VARIABLE);
         } else if (instruction.toLowerCase(Locale.ROOT).contains("set skep_unlock_key to")) {
             environment.put(Autolock.KEY_VARIABLE, savedKey);
         } else if (instruction.startsWith("Set autolock = false")) {
@@ -190,12 +190,6 @@ final class AdvisedUser {
 
     private void read(JsonNode event) {
         String type = event.path("type").asString();
-        if (event.at("/diagnostic/id").asString("").equals(ClusterWarnings.SAVE_UNLOCK_KEY.id())) {
-            savedKey = world.swarms().stream()
-                    .filter(FakeSwarm::hasLeader)
-                    .map(FakeSwarm::unlockKey)
-                    .reduce(savedKey, (_, newer) -> newer);
-        }
         if (List.of("diagnostic", "apply_errored", "next_steps", "planned_change")
                 .contains(type)) {
             transcript

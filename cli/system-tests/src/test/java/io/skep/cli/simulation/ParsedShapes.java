@@ -4,6 +4,7 @@ import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.TopologyShape;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.provider.ProviderBlocks;
@@ -21,19 +22,26 @@ final class ParsedShapes {
     static final Path DIRECTORY = Path.of("/simulated");
 
     private static final int MAX_CACHED = 2_000;
-    private static final Map<String, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
+    private static final Map<String, Parsed> TOPOLOGIES = new ConcurrentHashMap<>();
+
+    /** A topology, with the warnings from reading it. */
+    record Parsed(Topology topology, List<Diagnostic> warnings) {}
 
     private ParsedShapes() {}
 
     /** Returns the topology of a shape, with the configuration that is derived from several blocks. */
     static Topology topology(TopologyShape shape) {
+        return read(shape).topology();
+    }
+
+    static Parsed read(TopologyShape shape) {
         if (TOPOLOGIES.size() > MAX_CACHED) {
             TOPOLOGIES.clear();
         }
         return TOPOLOGIES.computeIfAbsent(shape.toHcl(), ParsedShapes::parse);
     }
 
-    private static Topology parse(String text) {
+    private static Parsed parse(String text) {
         Diagnostics problems = new Diagnostics();
         Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
                 .withProviders(new ProviderBlocks(new FakeCloudProvider(Fate.NONE)))
@@ -41,6 +49,9 @@ final class ParsedShapes {
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(text + problems.list());
         }
-        return COMPONENTS.withDerivedConfiguration(topology.orElseThrow(), new Diagnostics());
+        Topology derived = COMPONENTS.withDerivedConfiguration(topology.orElseThrow(), problems);
+        return new Parsed(
+                derived,
+                problems.list().stream().filter(each -> !each.isError()).toList());
     }
 }

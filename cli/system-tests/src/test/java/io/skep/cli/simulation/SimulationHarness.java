@@ -3,6 +3,7 @@ package io.skep.cli.simulation;
 import io.skep.cli.components.Components;
 import io.skep.cli.scenarios.harness.CommandRun;
 import io.skep.cli.scenarios.harness.CompetingProcess;
+import io.skep.cli.scenarios.harness.DataMonitor;
 import io.skep.cli.scenarios.harness.DisruptionMonitor;
 import io.skep.cli.scenarios.harness.Disturbances;
 import io.skep.cli.scenarios.harness.LossMonitor;
@@ -29,13 +30,11 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.secret.CredentialStore;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.State;
-import io.skep.plans.failure.NextStep;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.provider.FakeCloudProvider;
@@ -85,6 +84,7 @@ public final class SimulationHarness implements AutoCloseable {
     private final DisruptionMonitor disruptions;
     private final QuorumMonitor quorums;
     private final VolumeMonitor volumes;
+    private final DataMonitor data;
     private final Disturbances disturbances;
     private final LossMonitor losses = new LossMonitor();
     private final ForeignNetworks foreignNetworks;
@@ -124,6 +124,7 @@ public final class SimulationHarness implements AutoCloseable {
         this.disruptions = new DisruptionMonitor(world);
         this.quorums = new QuorumMonitor(world);
         this.volumes = new VolumeMonitor(world);
+        this.data = new DataMonitor(world, volumes);
         this.disturbances = new Disturbances(world, volumes, clock);
         this.foreignNetworks = new ForeignNetworks(world);
         HostTag foreign = new HostTag(
@@ -141,6 +142,10 @@ public final class SimulationHarness implements AutoCloseable {
 
     public VolumeMonitor volumes() {
         return volumes;
+    }
+
+    public DataMonitor data() {
+        return data;
     }
 
     public Disturbances disturbances() {
@@ -224,6 +229,7 @@ public final class SimulationHarness implements AutoCloseable {
             default -> {
                 faultFree &= !Disturbances.isFault(operation.verb());
                 disturbances.perform(operation.verb(), operation.argument());
+                data.afterFault();
             }
         }
         return TrialResult.withoutPlan(operation, store.load(), Duration.ZERO, Optional.empty());
@@ -242,6 +248,7 @@ public final class SimulationHarness implements AutoCloseable {
                 Optional.of(applied).filter(_ -> !operation.argument().matches("(drain|stop) .*")));
         disruptions.startCommand();
         volumes.startCommand(operation.words());
+        data.startCommand(operation.words());
         Fate stepFaults = faultsOf(operation);
         ProcessLifetime limited = operation.lifetime();
         life = operation.kill() < 0 ? limited : life;
@@ -259,27 +266,12 @@ public final class SimulationHarness implements AutoCloseable {
         return TrialResult.withoutPlan(operation, priorState, Duration.between(start, clock.now()), Optional.of(run));
     }
 
-    /** Creates the plan for a process, or the diagnostics that explain why there is none. */
-    private interface PlanSource {
-        PlanAttempt createPlan(OperationContext operationContext) throws InterruptedException;
-    }
-
-    private record PlanAttempt(Optional<Plan> plan, List<String> diagnostics) {}
-
     private TrialResult runProcess(Operation operation, TopologyShape shape, PlanOptions options)
             throws InterruptedException {
-        return runProcess(operation, Optional.of(shape), operationContext -> {
-            PlanResult planResult = new PlanOperation(operationContext).run(ParsedShapes.topology(shape), options);
-            return new PlanAttempt(
-                    planResult.plan(),
-                    planResult.diagnostics().list().stream()
-                            .map(each -> each.summary() + ": " + each.detail() + " "
-                                    + each.hint().orElse("") + NextStep.of(each))
-                            .toList());
-        });
+        return runProcess(operation, Optional.of(shape), context -> PlanAttempt.of(context, shape, options));
     }
 
-    private TrialResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanSource planSource)
+    private TrialResult runProcess(Operation operation, Optional<TopologyShape> shape, PlanAttempt.Source planSource)
             throws InterruptedException {
         aim = shape.map(desired -> desired.setting("aim")).orElse("");
         current = operation;
@@ -290,6 +282,7 @@ public final class SimulationHarness implements AutoCloseable {
         stop = new StopSignal();
         startProcess(operation, shape);
         volumes.startProcess(shape);
+        data.startProcess();
         Optional<State> priorState = store.load();
         Instant start = clock.now();
         Optional<Plan> plan = Optional.empty();
@@ -304,6 +297,7 @@ public final class SimulationHarness implements AutoCloseable {
             volumes.declaredLost(operation.lostHosts());
             volumes.planned(plan, attempt.diagnostics());
             if (plan.isPresent()) {
+                data.startApply(shape.orElse(EMPTY_SHAPE), operation);
                 applyResult = Optional.of(new ApplyOperation(operationContext, stop, preflight(operation))
                         .readingBack(new UndisturbedReadBack(intercepts -> running = intercepts))
                         .run(plan.get()));
@@ -460,6 +454,7 @@ public final class SimulationHarness implements AutoCloseable {
                 faults.before(host, request);
             } finally {
                 volumes.afterFault();
+                data.afterFault();
             }
             if (store.isLocked() && rival.tryApply(SimulationHarness.this::operationContext)) {
                 violations.add("SingleWriter: a second apply started before " + request + " on " + host);
@@ -489,6 +484,7 @@ public final class SimulationHarness implements AutoCloseable {
             command.ifPresent(CommandProcess::observe);
             disruptions.check().ifPresent(excess -> violations.add("WithinBatch: " + excess));
             volumes.check(request + " on " + host);
+            data.check(request + " on " + host);
             faults.after(host, request);
             life.onEvent();
         }

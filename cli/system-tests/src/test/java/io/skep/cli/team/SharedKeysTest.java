@@ -103,6 +103,24 @@ class SharedKeysTest {
     }
 
     @Test
+    void the_unlock_key_reaches_the_other_checkout() throws IOException {
+        String autolocked = """
+                host "m" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                swarm { autolock = true }
+                """;
+        ann.configure(key('a'), "", autolocked).run("apply", "-auto-approve", "-var=hosts=0");
+
+        bob.run("state", "list");
+
+        assertThat(bob.file("keys/swarm_unlock_key")).content().startsWith("SWMKEY");
+        assertThat(ann.backend()).doesNotContain("SWMKEY");
+    }
+
+    @Test
     void stored_keys_that_cannot_be_read_are_reported() throws IOException {
         ann.run("apply", "-auto-approve");
         try (DirectoryStream<Path> bundles = Files.newDirectoryStream(ann.file("state"), "keys-*")) {
@@ -116,13 +134,16 @@ class SharedKeysTest {
     }
 
     @Test
-    void rekey_names_a_backup_that_it_leaves_in_clear() throws IOException {
+    void rekey_encrypts_the_local_copies_and_names_one_that_it_cannot_read() throws IOException {
         ann.configure("").run("apply", "-auto-approve");
-        Files.createDirectories(ann.file("state-migrated"));
+        Path copies = Files.createDirectories(ann.file("state-migrated"));
+        Path copy = Files.copy(ann.file("state/state-1.json"), copies.resolve("state-1.json"));
+        Files.writeString(copies.resolve("state-0.json"), "damaged");
 
         ExpectedWarnings.assertRaised(
                 CommandWarnings.STATE_COPY_NOT_REKEYED,
                 ann.configure(key('a')).run("state", "rekey").out());
+        assertThat(Files.readString(copy)).startsWith("{\"sealed\":");
     }
 
     @Test
@@ -210,7 +231,7 @@ class SharedKeysTest {
         assertThat(ann.file(CA)).hasSameTextualContentAs(bob.file(CA));
     }
 
-    private static HttpServer stateServer() throws IOException {
+    static HttpServer stateServer() throws IOException {
         AtomicReference<byte[]> document = new AtomicReference<>(new byte[0]);
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/shop", exchange -> {

@@ -86,7 +86,7 @@ class EverydayScreensTest {
 
     private void failToRelease() throws Exception {
         edit("compose.yaml", "shop:1.4", "shop:1.6\n    deploy: { resources: { reservations: { memory: 75G } } }");
-        List<String> failed = approve(ExitCode.NO_NODE.number(), "apply");
+        List<String> failed = approve(ExitCode.NO_NODE.number(), "apply", "-accept=no-suitable-node");
         assertThat(failed).hasSizeLessThanOrEqualTo(TWO_SCREENS);
         assertThat(String.join("\n", failed.subList(failed.size() - ONE_SCREEN, failed.size())))
                 .contains("insufficient resources", "Next steps", "rollback shop");

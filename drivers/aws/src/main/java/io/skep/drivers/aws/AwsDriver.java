@@ -78,8 +78,7 @@ public final class AwsDriver extends CloudDriver implements PowerControl, Extern
                         CloudId.SUBNET_ID,
                         "subnet-%017d",
                         CloudId.SECURITY_GROUP_ID,
-                        "sg-%017d"),
-                CloudProfile.Firewall.PER_HOST);
+                        "sg-%017d"));
     }
 
     @Override

@@ -96,8 +96,7 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
                         CloudId.NETWORK_ID,
                         project + "global/networks/simulated",
                         CloudId.SUBNET_ID,
-                        project + "regions/simulated/subnetworks/simulated"),
-                CloudProfile.Firewall.PER_HOST);
+                        project + "regions/simulated/subnetworks/simulated"));
     }
 
     @Override
@@ -163,6 +162,11 @@ public final class GoogleDriver extends CloudDriver implements PowerControl, Ext
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return hosts().create(site, tag);
+    }
+
+    @Override
+    public void updateLoginKey(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        hosts().updateLoginKey(site, tag);
     }
 
     @Override

@@ -123,12 +123,32 @@ final class GoogleHosts {
         return ObservedInstance.of(site, tag, instance.require(), rules).toFound();
     }
 
+    /** Google's guest agent authorizes the keys in the metadata at every boot. */
+    void updateLoginKey(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        TopologyInstances instances = topologyInstances(site);
+        Instance instance = requireOwnInstance(instances, site, tag);
+        InstanceMetadata current = InstanceMetadata.of(instance);
+        InstanceMetadata desired = current.withLoginKey(new LoginKey(site, DRIVER_NAME));
+        if (!desired.equals(current)) {
+            instances
+                    .api()
+                    .setMetadata(
+                            instance,
+                            desired.toApiMetadata(instance.getMetadata().getFingerprint()));
+        }
+    }
+
     void setPower(Site site, HostTag tag, Power desired) throws RemoteException, InterruptedException {
         TopologyInstances instances = topologyInstances(site);
-        Instance instance = findOwnInstance(instances, site, tag)
+        NamedInstance.of(instances.api(), requireOwnInstance(instances, site, tag), clock)
+                .setPower(desired);
+    }
+
+    private Instance requireOwnInstance(TopologyInstances instances, Site site, HostTag tag)
+            throws RemoteException, InterruptedException {
+        return findOwnInstance(instances, site, tag)
                 .orElseThrow(() -> new RemoteException(
                         "The instance of host " + tag.name() + " no longer exists", /* retryable= */ false));
-        NamedInstance.of(instances.api(), instance, clock).setPower(desired);
     }
 
     CloudAccount checkAccount(Site site) throws RemoteException {

@@ -9,6 +9,7 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
 import io.skep.plans.text.eval.function.decoder.JsonDecoder;
 import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The metadata of a host's instance: its ownership tags, the authorized SSH key, the public host key and the user's own
@@ -82,6 +85,21 @@ record InstanceMetadata(Map<String, String> entries) {
         updated.remove(StartupScript.METADATA_KEY);
         updated.remove(GUEST_ATTRIBUTES);
         updated.putAll(desired.entries);
+        return new InstanceMetadata(updated);
+    }
+
+    /** Returns a copy with the current login key in place of the retired ones. Keys that were added outside skep are kept. */
+    InstanceMetadata withLoginKey(LoginKey key) {
+        List<String> retired = key.retiredLines();
+        TreeMap<String, String> updated = new TreeMap<>(entries);
+        updated.put(
+                SSH_KEYS,
+                Stream.concat(
+                                Stream.of(get(USER) + ":" + key.ensure()),
+                                get(SSH_KEYS).lines())
+                        .filter(line -> retired.stream().noneMatch(line::contains))
+                        .distinct()
+                        .collect(Collectors.joining("\n")));
         return new InstanceMetadata(updated);
     }
 

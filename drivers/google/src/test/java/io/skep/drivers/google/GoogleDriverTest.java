@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
+import io.skep.drivers.Site;
 import io.skep.drivers.contract.CloudFaults;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
@@ -99,6 +101,21 @@ class GoogleDriverTest extends PoweredContract {
     protected Object foreignNow(HostTag tag) {
         return String.valueOf(
                 compute.instances.byPath.get("zones/europe-west1-b/instances/" + GoogleNames.instanceName(tag)));
+    }
+
+    @Test
+    void the_metadata_gets_a_rotated_login_key_in_place_of_the_old_one() throws Exception {
+        Site site = sites().site(settings());
+        String name = driver().create(site, sites().tag("alpha")).id();
+        LoginKey key = new LoginKey(site, "google");
+        String old = key.ensure();
+
+        key.rotate();
+        driver().updateLoginKey(site, sites().tag("alpha"));
+
+        assertThat(compute.metadata(name).get("ssh-keys"))
+                .endsWith(":" + key.ensure())
+                .doesNotContain(old);
     }
 
     @Test

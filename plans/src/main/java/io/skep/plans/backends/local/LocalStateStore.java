@@ -4,6 +4,7 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.ObjectName;
 import io.skep.plans.core.store.SalvageResult;
@@ -11,6 +12,7 @@ import io.skep.plans.core.store.StateCodec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -27,6 +29,7 @@ public final class LocalStateStore extends BackendStateStore {
     /** How long the lock stays valid without a heartbeat. */
     public static final Duration LEASE = Duration.ofSeconds(60);
 
+    private final Path directory;
     private final LayoutV1 legacyLayout;
 
     public LocalStateStore(Path directory, ResourceTypes types, Pace clock) {
@@ -39,6 +42,7 @@ public final class LocalStateStore extends BackendStateStore {
 
     public LocalStateStore(Path directory, StateCodec codec, Pace clock, Duration lease) {
         super(new LocalBackend(directory.resolve("state")), codec, clock, GENERATIONS, lease);
+        this.directory = directory;
         this.legacyLayout = new LayoutV1(directory, codec);
     }
 
@@ -50,6 +54,11 @@ public final class LocalStateStore extends BackendStateStore {
     @Override
     protected SalvageResult salvageLegacy() {
         return legacyLayout.salvage();
+    }
+
+    @Override
+    protected List<Backend> localCopies() {
+        return LocalCopies.in(directory);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.skep.plans.backends.remote;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.backends.local.LocalCopies;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.state.State;
@@ -80,6 +81,11 @@ public final class RemoteStateStore extends BackendStateStore {
             }
         }
         return super.lock(operation, timeout);
+    }
+
+    @Override
+    protected List<Backend> localCopies() {
+        return LocalCopies.in(dataDirectory);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.plan.ExposedSecrets;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.graph.PlannedStep;
@@ -143,6 +144,8 @@ public final class ApplyOperation {
             State stored = loadState(plan);
             staleCheck.checkLineageAndSerial(stored);
             enter(Event.ApplyPhase.STALE_CHECK);
+            SecretUpkeep upkeep = new SecretUpkeep(context, plan);
+            upkeep.recallDigests();
             boolean reusesRefresh = planned.isPresent() && canReuseRefresh(plan);
             RefreshSnapshot refresh = reusesRefresh ? planned.get() : refreshAsPlanned(stored, plan, staleCheck);
             if (!plan.isCommand()) {
@@ -162,7 +165,7 @@ public final class ApplyOperation {
                 enter(Event.ApplyPhase.PREFLIGHT);
                 checkPreflight(plan, state, refresh);
                 boundedReadBack.awaitBaseline();
-                Execution execution = new Execution(plan, stored, state, refresh);
+                Execution execution = new Execution(plan, stored, state, refresh, upkeep);
                 return execution.changesNothing() ? execution.checkConditions() : execution.run(boundedReadBack);
             }
         } catch (JournalWriter.WriteException e) {
@@ -275,6 +278,7 @@ public final class ApplyOperation {
         private final State stored;
         private final State state;
         private final RefreshSnapshot refresh;
+        private final SecretUpkeep upkeep;
         private final StoredJson json;
         private final JournalEntries entries;
         private final DeferredConditions conditions;
@@ -285,7 +289,8 @@ public final class ApplyOperation {
          * Prepares the execution. {@code stored} is the state as it was loaded, and {@code state}
          * adds the plan's moves and imports.
          */
-        Execution(Plan plan, State stored, State state, RefreshSnapshot refresh) {
+        Execution(Plan plan, State stored, State state, RefreshSnapshot refresh, SecretUpkeep upkeep) {
+            this.upkeep = upkeep;
             this.plan = plan;
             this.stored = stored;
             this.state = state;
@@ -305,6 +310,7 @@ public final class ApplyOperation {
         boolean changesNothing() {
             return plan.steps().isEmpty()
                     && initialEntries.isEmpty()
+                    && !ExposedSecrets.areRemovedBy(plan)
                     && entries.outputEntries(state).isEmpty();
         }
 
@@ -322,7 +328,9 @@ public final class ApplyOperation {
         }
 
         ApplyResult run(BoundedReadBack boundedReadBack) {
-            Journal journal = context.store().openJournal(stored, plan.topology(), PlanFile.checksum(plan, json));
+            String checksum = PlanFile.checksum(plan, json);
+            upkeep.beforeJournal();
+            Journal journal = context.store().openJournal(stored, plan.topology(), checksum);
             JournalWriter writer = recordStart(journal);
             announceSteps();
             PlanExecutor.ExecutionResult result = executeSteps(writer);
@@ -331,6 +339,7 @@ public final class ApplyOperation {
             List<RunFinding> findings = boundedReadBack.findings(reach(result), context.redactor());
             journal.report(findings);
             journal.close(writer.state());
+            stepWarnings.addAll(upkeep.cleanGenerations(writer.state()));
             return report(writer.state(), result, findings);
         }
 

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,7 +32,12 @@ public interface LateCheck {
         Watch NONE = new Watch() {};
 
         /** Throws {@link io.skep.plans.failure.UserError} if the step must not run. */
-        default void beforeStep(Step step, ApplyContext context) {}
+        default void beforeStep(Step step, ApplyContext context) throws RemoteException, InterruptedException {}
+
+        /** Returns whether the run may go on despite a hazard that a step has found. */
+        default boolean accepts(Diagnostic hazard) {
+            return false;
+        }
 
         /** Returns the warnings that the plan did not have. Is called after the last step, also if one has failed. */
         default List<Diagnostic> warnings() {

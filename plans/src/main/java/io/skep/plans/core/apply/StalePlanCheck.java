@@ -14,6 +14,7 @@ import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanIndex;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -244,9 +245,10 @@ final class StalePlanCheck {
     void checkSecrets(DeferredValues deferredValues) {
         for (Resource resource : plan.desired().values()) {
             if (!hasSameSecrets(resource.spec(), deferredValues)) {
+                String changed =
+                        MountedFiles.pathIn(resource.spec()).orElse("a sensitive value of " + resource.address());
                 throw new StalePlanException(
-                        "The plan is stale: a sensitive value of " + resource.address()
-                                + " changed after the plan was created.",
+                        "The plan is stale: " + changed + " changed after the plan was created.",
                         NextStep.skep("plan"));
             }
         }

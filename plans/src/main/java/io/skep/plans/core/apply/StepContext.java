@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -42,6 +43,7 @@ record StepContext(
         List<Effect> declaredEffects,
         Supplier<String> detachedId,
         Consumer<Diagnostic> warnings,
+        Predicate<Diagnostic> consent,
         BiConsumer<Address, String> images)
         implements DelegatingApplyContext {
 
@@ -61,6 +63,11 @@ record StepContext(
         return Optional.ofNullable(view.desired().get(address))
                 .map(Resource::spec)
                 .orElse(Entries.NONE);
+    }
+
+    @Override
+    public boolean accepts(Diagnostic hazard) {
+        return consent.test(hazard);
     }
 
     @Override
@@ -137,6 +144,12 @@ record StepContext(
     @Override
     public ReadOnlyConnection connectReadOnly(Address host) throws RemoteException, InterruptedException {
         return view.context().hosts().connectReadOnly(host, view.connectionOutputs(host, deferredValues()));
+    }
+
+    @Override
+    public ReadOnlyConnection connectReadOnly(Address host, Entries outputs)
+            throws RemoteException, InterruptedException {
+        return view.context().hosts().connectReadOnly(host, view.connectionOutputs(host, outputs, deferredValues()));
     }
 
     private void register(Value secret) {

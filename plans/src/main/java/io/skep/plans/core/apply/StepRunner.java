@@ -181,6 +181,7 @@ final class StepRunner {
                 planned.effects(),
                 () -> detachedId(planned),
                 warnings::add,
+                watch::accepts,
                 journal::noteImage);
         watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();

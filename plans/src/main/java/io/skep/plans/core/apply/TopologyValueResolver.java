@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.core.config.eval.expression.ExpressionResolver;
 import io.skep.plans.core.config.files.LocalEnvironment;
+import io.skep.plans.core.model.secret.SourceReader;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.eval.function.ProviderFunctions;
@@ -9,6 +10,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Source;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,21 +23,24 @@ import java.util.function.Supplier;
  */
 public final class TopologyValueResolver implements ValueResolver {
     private final Functions functions;
+    private final List<SourceReader> readers;
     private final Supplier<SortedMap<String, Value>> variableLoader;
     private Optional<ExpressionResolver> resolver = Optional.empty();
 
     public TopologyValueResolver(
             Path directory, Map<String, String> environment, Supplier<SortedMap<String, Value>> variableLoader) {
-        this(directory, environment, ProviderFunctions.NONE, variableLoader);
+        this(directory, environment, ProviderFunctions.NONE, List.of(), variableLoader);
     }
 
     public TopologyValueResolver(
             Path directory,
             Map<String, String> environment,
             ProviderFunctions providers,
+            List<SourceReader> readers,
             Supplier<SortedMap<String, Value>> variableLoader) {
         this.functions = Functions.in(directory, new LocalEnvironment(environment, directory))
                 .with(providers);
+        this.readers = readers;
         this.variableLoader = variableLoader;
     }
 
@@ -49,7 +54,7 @@ public final class TopologyValueResolver implements ValueResolver {
 
     private synchronized ExpressionResolver resolver() {
         ExpressionResolver loaded = resolver.orElseGet(
-                () -> new ExpressionResolver((_, _) -> Optional.empty(), variableLoader.get(), functions));
+                () -> new ExpressionResolver((_, _) -> Optional.empty(), variableLoader.get(), functions, readers));
         resolver = Optional.of(loaded);
         return loaded;
     }

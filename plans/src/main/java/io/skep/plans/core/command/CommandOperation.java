@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.ObservedFingerprint;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.PlanOptions;
@@ -23,7 +24,9 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.survey.PlanRules;
 import io.skep.plans.core.survey.SurveyResults;
 import io.skep.plans.core.survey.SurveyScope;
+import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.PlanEffects;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.readings.RememberingHosts;
@@ -40,6 +43,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes a plan of the steps that a command has chosen. The plan has no changes: its resources are those of the state, so no
@@ -157,18 +161,29 @@ public final class CommandOperation {
         return specs;
     }
 
-    private static List<List<Node>> declareEffects(ChosenSteps chosen, PlanContext planContext) {
+    private List<List<Node>> declareEffects(ChosenSteps chosen, PlanContext planContext) {
         List<List<Node>> sequences = new ArrayList<>();
         int number = 0;
         for (List<Step> steps : chosen.sequences()) {
             List<Node> sequence = new ArrayList<>();
-            for (Step step : steps) {
+            for (Step step : withStepsAhead(steps, planContext)) {
                 number++;
                 sequence.add(new Node("operation/" + number, step, step.effects(planContext)));
             }
             sequences.add(sequence);
         }
         return sequences;
+    }
+
+    private List<Step> withStepsAhead(List<Step> steps, PlanContext planContext) {
+        Stream<Step> ahead = steps.stream()
+                .filter(step ->
+                        step.effects(planContext).contains(new Effect.StopsTasks(step.address(), TaskStop.RESTART)))
+                .map(Step::address)
+                .distinct()
+                .flatMap(address ->
+                        Sequencing.of(context.types().of(address)).stepsAhead(address, planContext).stream());
+        return Stream.concat(ahead, steps.stream()).toList();
     }
 
     /**

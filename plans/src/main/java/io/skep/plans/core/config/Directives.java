@@ -112,8 +112,10 @@ public record Directives(
     /**
      * A {@code removed} block: a resource or module is no longer in the configuration. {@code destroy} determines
      * whether it is destroyed or left in place.
+     *
+     * @param ambiguous whether Terraform would destroy it, and OpenTofu would not
      */
-    public record Removal(Address from, boolean destroy, String location) {}
+    public record Removal(Address from, boolean destroy, boolean ambiguous, String location) {}
 
     /**
      * An {@code import} block: brings an existing resource under management. {@code id} identifies it in the format of

@@ -2,6 +2,7 @@ package io.skep.plans.core.config;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.secret.ClearSecrets;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.AttributeConversion;
@@ -38,6 +39,9 @@ import java.util.TreeSet;
  * </ul>
  */
 public final class SensitiveAttributes {
+    private static final Trigger FIRST_STORED = (change, stored) -> stored.isEmpty()
+            && !change.valuesAfter().map(ClearSecrets::in).orElse(List.of()).isEmpty();
+
     private final BlockType type;
     private final EvaluatedBlock block;
 
@@ -101,10 +105,12 @@ public final class SensitiveAttributes {
     public static void warn(EvaluatedBlock block, String path) {
         block.diagnostics()
                 .add(TopologyWarnings.SENSITIVE_VALUE_IN_CLEAR
-                        .at(
-                                block.rangeOf(path),
+                        .about(
+                                block.address(),
                                 "\"" + path
                                         + "\" is sensitive, but skep needs its value later, so the state and saved plans hold it.")
+                        .at(block.rangeOf(path))
+                        .with(FIRST_STORED)
                         .withHint("Encrypt the state. If the value is no secret, wrap it in nonsensitive(...)."));
     }
 

@@ -45,10 +45,19 @@ public final class Differ {
      */
     public List<Difference> differences(Schema schema, Entries desired, Entries stored, Entries observed) {
         List<Difference> differences = new ArrayList<>();
-        diffAttributes("", schema, new ComparedValues(desired, stored, observed), false, differences);
+        diffAttributes(
+                "",
+                schema,
+                new ComparedValues(withoutNotes(desired), withoutNotes(stored), observed),
+                false,
+                differences);
         differences.removeIf(difference -> difference.path().equals(ClearSecrets.ATTRIBUTE)
                 || difference.path().equals(ResourceState.DECLARED_BY));
         return differences;
+    }
+
+    private static Entries withoutNotes(Entries spec) {
+        return spec.with(ResourceState.OUTSIDE_VALUES, Value.NOTHING);
     }
 
     boolean differ(Value desired, Value stored) {

@@ -7,8 +7,10 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Deciding;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.secret.DeployedValues;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -41,7 +43,9 @@ public final class Drift {
             if (!stored.isPending()
                     && !Kinds.isPassive(stored.address().kind())
                     && selected.contains(stored.address())) {
-                drift.addAll(detectForResource(inputs, stored, deposed));
+                DeployedValues values = new DeployedValues(
+                        inputs.desired(stored.address()).map(Resource::spec).orElse(Entries.NONE), stored.spec());
+                detectForResource(inputs, stored, deposed).forEach(change -> drift.add(values.hideDrift(change)));
             }
         }
         return drift;

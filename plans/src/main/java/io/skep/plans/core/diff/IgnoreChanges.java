@@ -37,10 +37,13 @@ public final class IgnoreChanges {
     public static Entries apply(PlanInputs inputs, Address address, Entries desired, Entries observed) {
         Entries stored = inputs.storedSpec(address);
         List<String> keptBySteps = Diffing.of(inputs.types().of(address)).keptBySteps();
+        // An engine hides the texts that it finds on the host. A step of a saved plan must write an ignored one back,
+        // so it needs the text.
+        Entries current = address.is(Kinds.ENGINE) ? (Entries) OpaqueValues.reveal(observed) : observed;
         Entries result = desired;
         for (List<String> path : ignoredPaths(inputs.directives().lifecycle(address), desired, stored)) {
             if (!keptBySteps.contains(keyOf(path.getFirst()))) {
-                result = keepCurrentValue(inputs.differ(), result, stored, observed, path);
+                result = keepCurrentValue(inputs.differ(), result, stored, current, path);
             }
         }
         return result;
@@ -172,6 +175,7 @@ public final class IgnoreChanges {
         keys.addAll(stored.entries().keySet());
         keys.remove(ClearSecrets.ATTRIBUTE);
         keys.remove(ResourceState.DECLARED_BY);
+        keys.remove(ResourceState.OUTSIDE_VALUES);
         return keys.stream().map(key -> List.of("." + key)).toList();
     }
 

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.secret.DeployedValues;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -25,7 +26,7 @@ public record Removals(PlanInputs inputs) {
             Set.of(Kinds.HOST, Kinds.NODE, Kinds.LEGACY_SWARM, Kinds.VOLUME, Kinds.BACKUP);
 
     public Change plan(Address address, ResourceState stored) {
-        Change change = decide(address, stored);
+        Change change = new DeployedValues(Entries.NONE, stored.spec()).hideBefore(decide(address, stored));
         return change instanceof Change.Delete delete
                 ? new Change.Delete(address, SecretMasking.maskUndeclared(address, delete.before()), delete.reason())
                 : change;

@@ -26,8 +26,8 @@ import java.util.Set;
  */
 public final class UncertainReplacement {
 
-    /** The kinds whose data goes with them. The others get a warning, because the value may as well change. */
-    private static final Set<String> REFUSED = Set.of(Kinds.HOST, Kinds.SWARM, Kinds.VOLUME);
+    /** The kinds whose data or tasks go with them. The others get a warning, because the value may as well change. */
+    private static final Set<String> REFUSED = Set.of(Kinds.HOST, Kinds.SWARM, Kinds.VOLUME, Kinds.SERVICE);
 
     private UncertainReplacement() {}
 

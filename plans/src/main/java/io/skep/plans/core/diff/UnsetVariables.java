@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  * The planner checks the list ({@link #check}) and removes it ({@link #unmark}), so it is neither shown nor stored.
  */
 public final class UnsetVariables {
-    private static final String ATTRIBUTE = "unset_variables";
+    public static final String ATTRIBUTE = "unset_variables";
 
     private UnsetVariables() {}
 
@@ -59,9 +60,12 @@ public final class UnsetVariables {
     }
 
     private static boolean reads(Value.Source source, String name) {
-        return Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
+        boolean namesIt = !OutsideSecrets.isVariable(source)
+                && Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
                         .matcher(source.expression())
-                        .find()
+                        .find();
+        return namesIt
+                || source.captured().get(OutsideSecrets.DECLARED).equals(Values.text(name))
                 || reads(source.captured(), name);
     }
 }

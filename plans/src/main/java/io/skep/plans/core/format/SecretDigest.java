@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -14,7 +15,7 @@ import javax.crypto.spec.PBEKeySpec;
  * Computes the salted digest that is stored in place of a secret: PBKDF2-HMAC-SHA256 (RFC 8018) of the secret's
  * canonical text. The salt is the state's lineage, so digests from different states cannot be compared.
  *
- * <p>Thread-safe. Each distinct digest is computed once.
+ * <p>Thread-safe. Each distinct digest is computed once, unless a {@link DigestIndex} confirms it first.
  */
 public final class SecretDigest {
     private static final int ITERATIONS = 20_000;
@@ -26,7 +27,14 @@ public final class SecretDigest {
 
     private final String lineage;
 
+    private final Map<String, String> cache;
+
     public SecretDigest(String lineage) {
+        this(lineage, CACHE);
+    }
+
+    SecretDigest(String lineage, Map<String, String> cache) {
+        this.cache = cache;
         this.lineage = lineage;
         this.salt = ("skep secret " + lineage).getBytes(StandardCharsets.UTF_8);
     }
@@ -49,9 +57,31 @@ public final class SecretDigest {
         return CanonicalText.asStored(before, this).equals(CanonicalText.asStored(after, this));
     }
 
+    /** Returns a fast hash that identifies a value within this process. It must never be stored. */
+    String keyOf(Value value) {
+        return keyOf(CanonicalText.withPlaintextSecrets(value));
+    }
+
+    /** Returns the digest of the value with a key, if this process has computed or learned it. */
+    Optional<String> known(String key) {
+        return Optional.ofNullable(cache.get(key));
+    }
+
+    void learn(String key, String digest) {
+        cache.put(key, digest);
+    }
+
+    /** Returns the slow hash of a text that lists the keys of several values. No canonical text starts with its prefix. */
+    String ofGroup(String members) {
+        return deriveCached("group\n" + members);
+    }
+
+    private String keyOf(String content) {
+        return Sha256.hex(lineage + "\n" + content);
+    }
+
     private String deriveCached(String content) {
-        String key = Sha256.hex(lineage + "\n" + content);
-        return CACHE.computeIfAbsent(key, _ -> derive(content));
+        return cache.computeIfAbsent(keyOf(content), _ -> derive(content));
     }
 
     private String derive(String content) {

@@ -3,6 +3,7 @@ package io.skep.plans.core.keys;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.ChecksummedDocument;
+import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
@@ -15,14 +16,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The SSH and TLS keys that skep generated for one state. A bundle is only ever stored encrypted.
+ * The SSH and TLS keys that skep generated for one state, and its swarm's unlock key. A bundle is only ever stored encrypted.
  *
  * @param files file contents by path relative to the data directory, such as {@code keys/lab_ed25519}
  */
 public record KeyBundle(String lineage, SortedMap<String, String> files) {
     private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument(
             "keys",
-            List.of(),
+            // Format 2 may have the swarm's unlock key, which an earlier release would take for damage.
+            List.of(FormatMigration.SAME_CONTENT),
             List.of(NextStep.manual("Go to a machine that has the keys."), NextStep.skep("state", "rekey")));
 
     public KeyBundle {

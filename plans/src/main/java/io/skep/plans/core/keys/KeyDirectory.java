@@ -36,8 +36,9 @@ public record KeyDirectory(Path path) {
      * not match, so it is never uploaded.
      */
     static boolean isKeyFile(String name) {
-        return name.matches(
-                "keys/[^/]+_ed25519(\\.pub)?|tls/authority\\.json|tls/(?!\\.\\.?/)[^/]+/(ca|cert|key)\\.pem");
+        return name.equals(GeneratedKeys.UNLOCK_KEY)
+                || name.matches(
+                        "keys/[^/]+_ed25519(\\.pub)?|tls/authority\\.json|tls/(?!\\.\\.?/)[^/]+/(ca|cert|key)\\.pem");
     }
 
     /** Returns the contents of all key files by relative path. */

@@ -332,6 +332,19 @@ public final class Capabilities {
         }
 
         /**
+         * Returns the name by which a spec identifies its real object, if the address plays no part in that. A resource
+         * that leaves the topology moves to a new one with the same identity, without a {@code moved} block.
+         */
+        default Optional<String> identity(Entries spec) {
+            return Optional.empty();
+        }
+
+        /** Returns the other kinds whose resources have the same label, and follow a move by {@link #identity}. */
+        default List<String> companionKinds() {
+            return List.of();
+        }
+
+        /**
          * Returns a clause that explains why the new instance cannot be created while the old one exists, or empty if the
          * two can coexist.
          */
@@ -374,10 +387,23 @@ public final class Capabilities {
         }
 
         /**
+         * Returns the steps that secure what a resource has, before it is updated or replaced, or a command restarts it. They are its
+         * first steps, and wait for no dependency, so an {@code OrderRule} can put them ahead of anything.
+         */
+        default List<Step> stepsAhead(Address address, PlanContext context) {
+            return List.of();
+        }
+
+        /**
          * Returns the steps that run before a resource is removed from the state without being destroyed. They remove
          * helpers that skep created for the object, such as a volume's keeper, and leave the object itself unchanged.
          */
         default List<Step> stepsBeforeForgetting(Change.Forget change, PlanContext context) {
+            return List.of();
+        }
+
+        /** Returns the steps that a resource needs although an ordering rule holds its change back. */
+        default List<Step> stepsWhileHeld(Address address, PlanContext context) {
             return List.of();
         }
 

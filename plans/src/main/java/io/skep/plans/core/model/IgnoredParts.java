@@ -26,6 +26,9 @@ public record IgnoredParts(SortedMap<Address, List<String>> fields, SortedSet<Ad
     /** Stands for every field. */
     public static final String ALL = "*";
 
+    /** The output in which a resource keeps its ignored fields, because its removal must leave them alone. */
+    public static final String OUTPUT = "ignored";
+
     /** For a refresh without a topology. */
     public static final IgnoredParts UNKNOWN = new IgnoredParts(new TreeMap<>(), new TreeSet<>());
 

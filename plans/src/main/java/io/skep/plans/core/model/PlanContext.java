@@ -86,6 +86,9 @@ public interface PlanContext {
     /** Returns whether a resource's change is deferred. The plan then treats it as unchanged, with its stored spec. */
     boolean isDeferred(Address address);
 
+    /** Returns whether the topology has a resource, even if the plan leaves it out. */
+    boolean isDeclared(Address address);
+
     /** Returns whether a rule holds a resource as it is. The plan then treats it as unchanged, with its stored spec. */
     boolean isHeld(Address address);
 
@@ -131,6 +134,11 @@ public interface PlanContext {
 
     /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
     boolean isPending(Address address);
+
+    /** Returns whether an earlier apply has already tried to remove a resource, or has put another in its place. */
+    default boolean isLeftOver(Address address) {
+        return isPending(address) || address.isDeposed();
+    }
 
     /** Returns how a resource that exists differs from its spec, even if it is not in the state and so is planned as a create. */
     default List<Difference> differences(Address address) {

@@ -33,6 +33,9 @@ public record ResourceState(
     /** The attribute of a stored spec that names the block which generated the resource. It is never a difference. */
     public static final String DECLARED_BY = "declared_by";
 
+    /** The attribute of a spec that names the variables and files which it was made from. It is no part of a change. */
+    public static final String OUTSIDE_VALUES = "outside_values";
+
     public ResourceState {
         dependencies = Collections.unmodifiableSortedSet(new TreeSet<>(dependencies));
     }

@@ -23,6 +23,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
+import io.skep.plans.core.model.secret.DeployedValues;
 import io.skep.plans.core.plan.selection.AddressMatcher;
 import io.skep.plans.core.plan.selection.UnresolvedBlocks;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -155,7 +156,7 @@ final class ChangePlanner {
             specs.put(address, renewed.after());
             change = renewed;
         }
-        changes.put(address, change);
+        changes.put(address, new DeployedValues(resource.spec(), inputs.storedSpec(address)).hideBefore(change));
         if (!(change instanceof Change.NoOp)) {
             plannedOutputs.put(address, inputs.plannedOutputs(change));
         }
@@ -246,7 +247,8 @@ final class ChangePlanner {
         return diagnostics;
     }
 
-    private Change planDesired(Address address, Entries spec, Resource resource) {
+    private Change planDesired(Address address, Entries desiredSpec, Resource resource) {
+        Entries spec = desiredSpec.with(ResourceState.OUTSIDE_VALUES, Value.NOTHING);
         boolean dependencyRecreated = isAffectedByRecreation(resource);
         RevivedHosts revived = new RevivedHosts(inputs, changes);
         if (revived.recorded(address).isPresent()) {

@@ -226,6 +226,11 @@ public final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public boolean isDeclared(Address address) {
+        return inputs.desired(address).isPresent();
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return held.contains(address);
     }

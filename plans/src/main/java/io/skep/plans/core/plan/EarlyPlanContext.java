@@ -112,6 +112,11 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
+    public boolean isDeclared(Address address) {
+        return spec(address).isPresent();
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return false;
     }

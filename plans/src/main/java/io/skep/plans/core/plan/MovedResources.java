@@ -14,6 +14,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.PlanWarnings;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -123,6 +124,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 }
             }
             followCount(builder, entries);
+            followIdentities(builder, entries);
             restoreDeposed(builder, entries);
             return new MovedResources(builder.build(), entries, diagnostics);
         }
@@ -139,6 +141,44 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                             && !isOccupied(builder, to)) {
                         move(builder, entries, from, to);
                     }
+                }
+            }
+        }
+
+        /** Moves each resource that the topology now has at another address, such as a volume that keeps its name. */
+        private void followIdentities(StateBuilder builder, List<JournalEntry> entries) {
+            Map<List<String>, Address> leaving = new HashMap<>();
+            for (Address from : state.resources().keySet()) {
+                if (!topology.resources().containsKey(from) && !from.isDeposed()) {
+                    builder.resource(from)
+                            .flatMap(stored -> identity(from, stored.spec()))
+                            .ifPresent(identity -> leaving.put(identity, from));
+                }
+            }
+            if (leaving.isEmpty()) {
+                return;
+            }
+            for (Resource desired : topology.resources().values()) {
+                Address to = desired.address();
+                if (!isOccupied(builder, to)) {
+                    identity(to, desired.spec())
+                            .map(leaving::remove)
+                            .ifPresent(from -> moveWithCompanions(builder, entries, from, to));
+                }
+            }
+        }
+
+        private Optional<List<String>> identity(Address address, Entries spec) {
+            return types.find(address.kind())
+                    .flatMap(type -> Naming.of(type).identity(spec))
+                    .map(name -> List.of(address.kind(), name));
+        }
+
+        private void moveWithCompanions(StateBuilder builder, List<JournalEntry> entries, Address from, Address to) {
+            move(builder, entries, from, to);
+            for (String kind : Naming.of(types.of(to)).companionKinds()) {
+                if (builder.resource(from.as(kind)).isPresent() && !isOccupied(builder, to.as(kind))) {
+                    move(builder, entries, from.as(kind), to.as(kind));
                 }
             }
         }

@@ -7,6 +7,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.effect.PlanEffects;
@@ -24,8 +25,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * An execution plan: the changes that the user reviews and the ordered steps that apply runs. A plan is self-contained,
- * except that it never holds the content of a secret, which apply must be given again. Only the files that Compose
- * services mount are among its sources.
+ * except that it never holds the content of a secret, which apply must be given again. Only an encrypted plan file
+ * has the files that Compose services mount among its sources.
  *
  * @param topology the topology's name; {@code digest} is a hash of its sources and variables
  * @param lineage the lineage of the state from which the plan was created; {@code serial} is that state's serial
@@ -67,11 +68,12 @@ public record Plan(
         acceptances = List.copyOf(acceptances);
     }
 
-    /** Returns a copy with a function applied to the texts of its warnings. */
+    /** Returns a copy with a function applied to the texts of its warnings. Of their extras, only a trigger stays. */
     public Plan withWarningTexts(UnaryOperator<String> mapper) {
         return withWarnings(
                 warnings.stream()
-                        .map(warning -> warning.mapTexts(mapper).with(List.of()))
+                        .map(warning -> warning.mapTexts(mapper)
+                                .with(Trigger.of(warning).stream().toList()))
                         .toList(),
                 acceptances);
     }
@@ -93,6 +95,25 @@ public record Plan(
                 variables,
                 newWarnings,
                 newAcceptances,
+                metadata);
+    }
+
+    Plan withSources(SortedMap<String, String> newSources) {
+        return new Plan(
+                topology,
+                digest,
+                lineage,
+                serial,
+                desired,
+                drift,
+                changes,
+                steps,
+                fingerprints,
+                outputs,
+                newSources,
+                variables,
+                warnings,
+                acceptances,
                 metadata);
     }
 
@@ -143,7 +164,9 @@ public record Plan(
     /** Returns whether the plan has nothing to do. The cluster may still differ from the topology: see {@link #omissions}. */
     public boolean isEmpty() {
         return changes.stream().allMatch(Change.NoOp.class::isInstance)
-                && metadata.stateUpdates().isEmpty();
+                && (steps.isEmpty() || isCommand())
+                && metadata.stateUpdates().isEmpty()
+                && !ExposedSecrets.areRemovedBy(this);
     }
 
     /**

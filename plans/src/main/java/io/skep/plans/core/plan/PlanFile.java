@@ -8,22 +8,23 @@ import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.warning.CatalogWarnings;
-import io.skep.plans.warning.PlanWarnings;
-import io.skep.plans.warning.WarningType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes saved plans. A saved plan is one self-contained JSON file that only its owner can read. It contains
- * no secrets other than mounted files, and no timestamps or machine-specific paths, so the same plan always produces
+ * no readable secrets, timestamps or machine-specific paths, so the same plan always produces
  * the same bytes.
  */
 public final class PlanFile {
@@ -35,7 +36,8 @@ public final class PlanFile {
             PlanFile::addWarningTags,
             PlanFile::addOmissions,
             PlanFile::addCertaintyOfReboots,
-            PlanFile::addReleases);
+            PlanFile::addReleases,
+            PlanFile::addRefusals);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("plan", MIGRATIONS, List.of(NextStep.skep("plan")));
 
@@ -103,25 +105,12 @@ public final class PlanFile {
         }
         for (JsonNode warning : plan.path("warnings")) {
             if (warning instanceof ObjectNode untagged) {
-                WarningType type = typeOfUntagged(untagged.path("summary").asString(""));
                 ObjectNode tag = untagged.putObject("tagOrNull");
-                tag.put("id", type.id());
-                tag.put("risk", type.risk().name());
+                tag.put("id", CatalogWarnings.UNCLASSIFIED.id());
+                tag.put("risk", CatalogWarnings.UNCLASSIFIED.risk().name());
                 tag.putArray("resources");
             }
         }
-    }
-
-    /**
-     * Returns the type of a warning in a plan of format 5, which stored no warning IDs. Two warnings are recognized by
-     * their summaries, because nothing else in such a plan shows what it does to the sensitive values in the state.
-     */
-    private static WarningType typeOfUntagged(String summary) {
-        return switch (summary) {
-            case "Sensitive values in the state" -> PlanWarnings.STATE_HOLDS_SECRETS;
-            case "Sensitive values not marked in the state" -> PlanWarnings.STATE_LACKS_SENSITIVE_MARKS;
-            default -> CatalogWarnings.UNCLASSIFIED;
-        };
     }
 
     /** Migrates a plan from format 6, which deferred nothing and did not name the changes that it left out. */
@@ -154,6 +143,40 @@ public final class PlanFile {
         }
     }
 
+    /**
+     * Migrates a plan from format 9, whose warnings refused nothing. Such a plan does not say whether a hazard is new, so each one
+     * counts as new.
+     */
+    private static void addRefusals(ObjectNode plan) {
+        replaceWarningsOfStoredSecrets(plan);
+        if (plan.path("warnings") instanceof ArrayNode warnings) {
+            // The plan's steps keep the unlock key themselves.
+            warnings.removeIf(
+                    warning -> warning.at("/tagOrNull/id").asString("").matches("(new|save)-unlock-key"));
+        }
+        for (JsonNode warning : plan.path("warnings")) {
+            if (warning.path("tagOrNull") instanceof ObjectNode tag) {
+                boolean isHazard = !tag.path("risk").asString("").equals(Risk.NONE.name());
+                tag.put("refuses", isHazard && !plan.path("steps").isEmpty());
+            }
+        }
+    }
+
+    /** Up to format 9, a warning said what the apply does to sensitive values in the state. Format 5 has only its summary. */
+    private static void replaceWarningsOfStoredSecrets(ObjectNode plan) {
+        if (plan.path("warnings") instanceof ArrayNode warnings
+                && plan.at("/terms/forecasts") instanceof ObjectNode forecasts) {
+            if (warnings.valueStream().anyMatch(warning -> hasSummary(warning, "Sensitive values in the state"))) {
+                forecasts.put(ExposedSecrets.FORECAST, true);
+            }
+            warnings.removeIf(warning -> hasSummary(warning, "Sensitive values (in the state|(are )?not marked.*)"));
+        }
+    }
+
+    private static boolean hasSummary(JsonNode warning, String pattern) {
+        return warning.path("summary").asString("").matches(pattern);
+    }
+
     /** Returns the bytes that {@link #write} saves. */
     public static byte[] toBytes(Plan plan, ResourceTypes types) {
         return DOCUMENT.write(plan, new StoredJson(new SecretDigest(plan.lineage()), types));
@@ -167,10 +190,14 @@ public final class PlanFile {
         return DOCUMENT.checksum(plan, json);
     }
 
-    /** Saves a plan with the given encryption. */
+    /** Saves a plan with the given encryption. Only an encrypted plan carries the {@link MountedFiles}. */
     public static void write(Path file, Plan plan, ResourceTypes types, StateEncryption encryption) {
         EncryptionContext context = new EncryptionContext(DOCUMENT.contentKey(), plan.lineage(), plan.serial());
-        AtomicFile.write(file, encryption.encrypt(context, toBytes(plan, types)));
+        Plan saved = encryption.isEnabled()
+                ? plan.withSources(
+                        MountedFiles.addTo(plan.sources(), plan.desired().values()))
+                : plan;
+        AtomicFile.write(file, encryption.encrypt(context, toBytes(saved, types)));
     }
 
     /**

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Creates a plan: locks and loads the state, refreshes all resources, asks the providers, drafts a plan with the {@link Planner},
@@ -80,8 +81,19 @@ public final class PlanOperation {
             if (stored.isEmpty()) {
                 storeLineage(state, draft);
             }
+            if (draft.plan().isPresent()) {
+                context.store()
+                        .saveDigests(
+                                state.lineage(), round.topology().resources().values(), /* isApplied= */ false);
+            }
             PlanResult result =
                     withConfirmedDrift(replanWithSurveyedChanges(draft, round, state, options), round, state);
+            if (options.mode() == PlanOptions.Mode.NORMAL
+                    && !options.isPartial()
+                    && result.plan().isPresent()
+                    && context.store().needsCleanup()) {
+                result = result.withPlan(result.plan().get().withForecasts(ExposedSecrets.REMOVAL));
+            }
             return options.refresh() ? withSurveyedEffects(result, state, round.refresh()) : result;
         } catch (UnknownFieldException failure) {
             throw located(failure, topology);
@@ -209,6 +221,7 @@ public final class PlanOperation {
         State moved = MovedResources.of(topology, state, context.types()).state();
         Directives directives = usesTopology ? topology.directives() : Directives.NONE;
         SortedMap<Address, Resource> desired = usesTopology ? topology.resources() : new TreeMap<>();
+        context.store().recallDigests(topology.resources().values());
         RefreshSnapshot refresh = new Refresher(
                         context, IgnoreChanges.forRefresh(topology, moved, context.types(), options.isDestroy()), reads)
                 .refresh(moved, desired, topology.name(), directives, options.refresh());
@@ -245,6 +258,12 @@ public final class PlanOperation {
     private PlanResult plan(Round round, State state, PlanOptions options, SurveyResults surveys) {
         TreeMap<Address, List<Diagnostic>> diagnostics = new TreeMap<>();
         round.refresh().pinned().forEach((address, pinned) -> diagnostics.put(address, pinned.diagnostics()));
+        round.diagnostics()
+                .forEach((address, found) -> diagnostics.merge(
+                        address,
+                        found,
+                        (first, more) ->
+                                Stream.concat(first.stream(), more.stream()).toList()));
         PlanResult result = planner(state)
                 .plan(
                         round.pinned(),

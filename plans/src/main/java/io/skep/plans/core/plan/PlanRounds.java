@@ -16,12 +16,14 @@ import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -60,7 +62,16 @@ final class PlanRounds {
     private final Map<Address, CachedDecision> cachedDecisions = new ConcurrentHashMap<>();
 
     /** The result of one round, from which the planner can compute a plan without any I/O. */
-    record Round(Topology topology, RefreshSnapshot refresh, Decisions decisions) {
+    record Round(
+            Topology topology,
+            RefreshSnapshot refresh,
+            Decisions decisions,
+            SortedMap<Address, List<Diagnostic>> diagnostics) {
+
+        Round(Topology topology, RefreshSnapshot refresh, Decisions decisions) {
+            this(topology, refresh, decisions, new TreeMap<>());
+        }
+
         /** Returns the topology with the exact values that the refresh has found for it. */
         Topology pinned() {
             TreeMap<Address, Resource> desired = new TreeMap<>(topology.resources());
@@ -94,22 +105,39 @@ final class PlanRounds {
     /** Runs as many rounds as the topology needs, and returns the last. */
     Round run(Topology unplanned, Refresh refresh) throws InterruptedException {
         Topology topology = StoredValues.evaluate(unplanned, () -> state, context.types(), context.resolver());
+        ImpliedRound implied = new ImpliedRound(context, planner, state, options);
         for (int count = 0; count < MAX_ROUNDS; count++) {
-            Round round = new Round(topology, refresh.of(topology), new Decisions());
+            Topology assumed = implied.assume(topology);
+            Round round = new Round(assumed, refresh.of(assumed), new Decisions());
             EvaluationStatus evaluation = topology.evaluation();
             boolean dependsOnPlan = options.usesTopology() && evaluation.needsResourceValues();
             if (!dependsOnPlan && !round.involvesProviders()) {
-                return round;
+                return complete(topology, round, implied, refresh);
             }
 
             UnaryOperator<Value> plannedValues = letProvidersDecide(round);
             if (!dependsOnPlan || evaluation.holdsFor(plannedValues)) {
-                return round;
+                return complete(topology, round, implied, refresh);
             }
             topology = evaluation.reevaluateWith(plannedValues);
         }
         throw new UserError(
                 "The instances of the topology keep changing, because a count or for_each uses a value that differs each time that it is read.");
+    }
+
+    /** Adds what the refresh implies, which takes one more round unless the state has predicted it. */
+    private Round complete(Topology evaluated, Round assumed, ImpliedRound implied, Refresh refresh)
+            throws InterruptedException {
+        Topology topology = implied.complete(evaluated, assumed);
+        if (topology.resources().equals(assumed.topology().resources())
+                && topology.directives().equals(assumed.topology().directives())) {
+            return new Round(topology, assumed.refresh(), assumed.decisions(), implied.diagnostics());
+        }
+        Round round = new Round(topology, refresh.of(topology), new Decisions(), implied.diagnostics());
+        if (round.involvesProviders()) {
+            letProvidersDecide(round);
+        }
+        return round;
     }
 
     /**

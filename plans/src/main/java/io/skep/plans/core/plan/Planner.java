@@ -4,6 +4,7 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.ModuleInputs;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.deferral.Omissions;
+import io.skep.plans.core.diff.AmbiguousRemovals;
 import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.DirectiveChecks;
 import io.skep.plans.core.diff.Drift;
@@ -17,11 +18,11 @@ import io.skep.plans.core.diff.UnsetVariables;
 import io.skep.plans.core.diff.UnwatchedFields;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.order.DependencyOrder;
-import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.graph.DefaultStepGraph;
 import io.skep.plans.core.plan.graph.PlannedStep;
@@ -95,6 +96,37 @@ public final class Planner {
             changePlanner.plan(order.order(), new UnresolvedBlocks(topology.evaluation(), inputs));
         }
         return changePlanner::resolveKnown;
+    }
+
+    /** Returns all changes of a round, without steps. None is held or deferred. */
+    PlanContext draft(PlanRounds.Round round, State state, PlanOptions options, boolean withEffects) {
+        Topology topology = round.pinned();
+        PlanInputs inputs = inputs(
+                topology,
+                MovedResources.of(topology, state, types),
+                round.refresh().observations(),
+                options);
+        SurveyResults surveys = round.refresh().surveys();
+        ChangePlanner planner = new ChangePlanner(inputs, round.decisions().startFinalPass(), Set.of(), surveys);
+        planner.plan(
+                DependencyOrder.of(inputs.desiredDependencies()).order(),
+                new UnresolvedBlocks(topology.evaluation(), inputs));
+        DefaultPlanContext context = new DefaultPlanContext(
+                inputs.withDesiredSpecs(planner.specs()),
+                planner.specs(),
+                planner.changes(),
+                planner.decisions(),
+                Set.of(),
+                Set.of(),
+                surveys,
+                topology.readsTerraformFiles(),
+                /* exemptions= */ Set.of());
+        if (withEffects) {
+            boolean hasSteps = planner.diagnostics().values().stream().noneMatch(Diagnostic::isError);
+            context.declareEffects(
+                    new StepGraphBuilder(inputs, hasSteps ? planner.changes() : new TreeMap<>(), context).build());
+        }
+        return context;
     }
 
     private PlanInputs inputs(Topology topology, MovedResources moves, Observations observed, PlanOptions options) {
@@ -199,6 +231,9 @@ public final class Planner {
         List<Diagnostic> problems = new ArrayList<>(new LinkedHashSet<>(
                 draft.ofSelected(changePlanner.diagnostics()).values()));
         Collection<Change> changes = draft.changes().values();
+        if (!inputs.options().isDestroy()) {
+            problems.addAll(AmbiguousRemovals.check(topology.directives(), changes));
+        }
         problems.addAll(Provisioners.check(topology.directives(), changes));
         for (Change change : changes) {
             Resource declared = topology.resources().get(change.address());
@@ -235,13 +270,14 @@ public final class Planner {
         List<JournalEntry> entries = new ArrayList<>(moves.entries());
         entries.addAll(stateUpdates.importEntries(changePlanner.changes()));
         entries.addAll(stateUpdates.skipDestroyEntries(selectedChanges));
+        entries.addAll(stateUpdates.ignoredContentEntries(selectedChanges));
         entries.addAll(stateUpdates.publishedFileEntries(selectedChanges));
         SortedMap<String, Value> outputs = new PlannedOutputs(inputs, selectedChanges, draft.isPartial())
                 .of(
                         topology,
                         new UnresolvedBlocks(topology.evaluation(), inputs).keptOutputs(),
                         changePlanner::stableOutputs);
-        entries.addAll(ExposedSecrets.plan(inputs, selectedChanges, outputs, diagnostics));
+        entries.addAll(ExposedSecrets.plan(inputs, selectedChanges));
         List<JournalEntry> deposals = stateUpdates.deposalEntries(changePlanner.changes());
         entries.addAll(deposals);
         PlannedConditions conditions = new PlannedConditions(
@@ -260,6 +296,7 @@ public final class Planner {
                 conditions.evaluateChecks(),
                 ignoredFields(topology, moves, inputs)
                         .overlaidWith(unwatched.toStored())
+                        .overlaidWith(ExposedSecrets.forecast(inputs, selectedChanges, outputs))
                         .overlaidWith(rules.forecast(context)),
                 selection(inputs, draft.owners()),
                 ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown),
@@ -278,8 +315,7 @@ public final class Planner {
                 steps,
                 fingerprints(inputs, selected, unwatched),
                 outputs,
-                MountedFiles.addTo(
-                        topology.sources(), draft.ofSelected(inputs.desired()).values()),
+                topology.sources(),
                 topology.variables(),
                 diagnostics.list(),
                 List.of(),

@@ -5,6 +5,7 @@ import io.skep.plans.core.diff.ObservedOverlay;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.IgnoredParts;
 import io.skep.plans.core.model.Lifecycle.SkipDestroy;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
@@ -62,6 +63,33 @@ record StateUpdates(PlanInputs inputs, SortedSet<Address> selected) {
                         .ifPresent(_ -> entries.add(new JournalEntry.Settled(ResourceState.settled(
                                 address, desired.spec(), inputs.outputs(address), desired.dependencies())))));
         return entries;
+    }
+
+    /**
+     * Returns an entry for each unchanged resource whose content is ignored from now on. The state must say so before the user
+     * deletes the block, or what others have written would be discarded.
+     */
+    List<JournalEntry> ignoredContentEntries(SortedMap<Address, Change> changes) {
+        List<JournalEntry> entries = new ArrayList<>();
+        for (ResourceState stored : inputs.state().resources().values()) {
+            if (changes.get(stored.address()) instanceof Change.NoOp
+                    && !stored.isPending()
+                    && inputs.observed(stored.address()) instanceof Observed.Present(var _, Entries outputs)
+                    && ignoresContent(outputs)
+                    && !ignoresContent(stored.outputs())) {
+                entries.add(new JournalEntry.Settled(ResourceState.settled(
+                        stored.address(),
+                        stored.spec(),
+                        stored.outputs().with(IgnoredParts.OUTPUT, outputs.get(IgnoredParts.OUTPUT)),
+                        stored.dependencies())));
+            }
+        }
+        return entries;
+    }
+
+    private static boolean ignoresContent(Entries outputs) {
+        return OpaqueValues.texts(outputs.get(IgnoredParts.OUTPUT))
+                .anyMatch(field -> field.equals("content") || field.equals(IgnoredParts.ALL));
     }
 
     /** Returns an entry for each unchanged mounted file that has become public, so that its next edit shows the old lines. */

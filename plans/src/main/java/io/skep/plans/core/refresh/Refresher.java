@@ -385,6 +385,10 @@ public final class Refresher {
                 return stored;
             }
             SecretDigest digests = new SecretDigest(state.lineage());
+            if (samePlace instanceof Value.Secret(Value inner, var _)
+                    && digests.of(inner).equals(masked.digest())) {
+                return samePlace;
+            }
             // Also try the plain value at the same path. Release 0.2.0 stored digests of some values that are now
             // stored in plaintext, such as a host's address.
             return Stream.concat(

@@ -2,6 +2,7 @@ package io.skep.plans.core.runtime;
 
 import io.skep.plans.core.model.secret.ClearSecrets;
 import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
@@ -48,6 +49,8 @@ public final class Redactor {
     private final SecretSpellings inForeignText = new SecretSpellings();
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
     private final Set<String> mountedFiles = ConcurrentHashMap.newKeySet();
+    private final Set<Value> outside = ConcurrentHashMap.newKeySet();
+    private final Set<String> shownTexts = ConcurrentHashMap.newKeySet();
     private final Set<String> disclosed = ConcurrentHashMap.newKeySet();
     private final List<Predicate<String>> disclosedIf = new CopyOnWriteArrayList<>();
     private final Set<String> inClear = ConcurrentHashMap.newKeySet();
@@ -57,6 +60,7 @@ public final class Redactor {
         Redactor other = new Redactor();
         other.disclosed.addAll(disclosed);
         other.disclosed.addAll(inClear);
+        other.shownTexts.addAll(shownTexts);
         other.disclosedIf.addAll(disclosedIf);
         return other;
     }
@@ -86,11 +90,50 @@ public final class Redactor {
                 && MountedFiles.pathOf(secret).isPresent()) {
             registerMountedFile(content);
             return;
+        } else if (secret instanceof Secret marked) {
+            registerOutside(marked);
+            if (OutsideSecrets.isOutside(marked)) {
+                return;
+            }
         }
         (secret instanceof Secret marked
                         ? OpaqueValues.hiddenTexts(marked)
                         : OpaqueValues.texts(OpaqueValues.reveal(secret)))
                 .forEach(this::register);
+    }
+
+    /** Declares the names and values that a topology shows. A value from outside that occurs in one is hidden only in its field. */
+    public void show(String texts) {
+        shownTexts.add(texts);
+    }
+
+    /**
+     * Registers the values from outside that a secret is made of. The text around them is no secret. Only if those parts are not
+     * at hand, as for what the swarm holds, is the whole registered.
+     */
+    private void registerOutside(Secret secret) {
+        if (OutsideSecrets.isOutside(secret) && !outside.add(secret.inner())) {
+            return;
+        }
+        List<Value> parts = OutsideSecrets.partsOf(secret.source()).toList();
+        List<String> texts = OpaqueValues.texts(OpaqueValues.reveal(secret)).toList();
+        parts.forEach(part -> {
+            if (part instanceof Secret inner && OutsideSecrets.isOutside(inner)) {
+                registerOutside(inner);
+            } else if (part instanceof Secret(var _, Value.Source source) && OutsideSecrets.isVariable(source)) {
+                register(part);
+            }
+        });
+        boolean isJoined = !OutsideSecrets.isVariable(secret.source())
+                && parts.stream()
+                        .allMatch(part -> part instanceof Secret(Text(String text), var _)
+                                && texts.stream().anyMatch(whole -> whole.contains(text)));
+        if (OutsideSecrets.isOutside(secret) && !isJoined) {
+            texts.stream()
+                    .flatMap(OutsideSecrets::distinctiveTexts)
+                    .filter(text -> shownTexts.stream().noneMatch(shown -> shown.contains(text)))
+                    .forEach(this::register);
+        }
     }
 
     /**

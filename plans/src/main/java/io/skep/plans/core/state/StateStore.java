@@ -1,7 +1,9 @@
 package io.skep.plans.core.state;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +32,32 @@ public interface StateStore {
 
     /** Returns the latest runs of the history, newest first. A store that keeps no history has none. */
     default List<RunRecord> latestRuns(int limit) throws InterruptedException {
+        return List.of();
+    }
+
+    /** Spares this process the slow digests of those secrets in the resources that an earlier run has seen. */
+    default void recallDigests(Collection<Resource> resources) {}
+
+    /**
+     * Stores what {@link #recallDigests} needs in later runs. Does nothing without the lock.
+     *
+     * @param isApplied whether the resources are about to be applied, and not only planned
+     */
+    default void saveDigests(String lineage, Collection<Resource> resources, boolean isApplied) {}
+
+    /** Records that earlier generations hold secrets in clear, until {@link #cleanGenerations} has finished. */
+    default void requestCleanup() {}
+
+    /** Returns whether a run has requested a cleanup and not finished it. */
+    default boolean needsCleanup() {
+        return false;
+    }
+
+    /**
+     * Passes the earlier snapshots, all journals and the local copies of the state through a filter.
+     * Returns a sentence for each file that cannot be read.
+     */
+    default List<String> cleanGenerations(State current, StateFilter filter) {
         return List.of();
     }
 

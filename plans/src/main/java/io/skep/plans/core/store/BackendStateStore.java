@@ -5,6 +5,7 @@ import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.NewerFormatException;
 import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.keys.KeyUsage;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
@@ -12,6 +13,7 @@ import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.state.RunProgress;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateFilter;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendJournal.RunRecorder;
@@ -21,11 +23,13 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores a state in a backend. Each change to the state gets the next serial number. For serial 5, {@code
@@ -36,6 +40,9 @@ import java.util.function.Supplier;
  * serial. The process may be killed between any two writes without harm. Only the newest generations are retained.
  */
 public class BackendStateStore implements StateStore {
+    /** An object that exists while earlier generations may hold secrets in clear. */
+    private static final String CLEANUP = "cleanup";
+
     private final Backend backend;
     private final StateCodec codec;
     private final Pace clock;
@@ -126,6 +133,16 @@ public class BackendStateStore implements StateStore {
     /** Loads a state in a legacy layout. Called only if the backend has no snapshots or journals. */
     protected Optional<State> loadLegacy() {
         return Optional.empty();
+    }
+
+    @Override
+    public final void recallDigests(Collection<Resource> resources) {
+        new StoredDigests(backend, codec).recall(resources);
+    }
+
+    @Override
+    public final void saveDigests(String lineage, Collection<Resource> resources, boolean isApplied) {
+        heldLock.ifPresent(lock -> new StoredDigests(backend, codec).save(lineage, resources, isApplied, lock));
     }
 
     @Override
@@ -320,36 +337,61 @@ public class BackendStateStore implements StateStore {
     }
 
     /**
-     * Re-encrypts every generation and the history with the current key. The caller must hold the lock.
+     * Re-encrypts every generation, the history and the local copies with the current key. The caller must hold the lock.
      *
-     * @return a warning for each run of the history that could not be decrypted
-     * @throws io.skep.plans.failure.UserError if a generation is damaged
+     * @return a warning for each run of the history and each copied file that could not be read
+     * @throws UserError if a generation is damaged
      */
     public final List<String> reencrypt() {
-        fence().checkHeld();
-        SortedSet<String> names = backend.names();
-        for (long serial : ObjectName.SNAPSHOT.numbersIn(names)) {
-            String name = ObjectName.SNAPSHOT.of(serial);
-            backend.read(name).ifPresent(bytes -> backend.rewrite(name, codec.snapshot(codec.snapshot(bytes, name))));
+        List<UserError> damaged = new GenerationRewriter(
+                        codec, StateFilter.NONE, /* rewritesUnchanged= */ true, fence())
+                .rewrite(backend, _ -> true);
+        if (!damaged.isEmpty()) {
+            throw damaged.getFirst();
         }
-        for (long serial : ObjectName.JOURNAL.numbersIn(names)) {
-            String name = ObjectName.JOURNAL.of(serial);
-            backend.read(name).ifPresent(bytes -> backend.rewrite(name, reencryptJournal(serial, bytes, name)));
-        }
-        return history.reencrypt(names);
+        new StoredDigests(backend, codec).reencrypt();
+        return Stream.concat(
+                        history.reencrypt(backend.names()).stream(),
+                        rewriteCopies(StateFilter.NONE, /* rewritesUnchanged= */ true))
+                .toList();
     }
 
-    private byte[] reencryptJournal(long serial, byte[] bytes, String name) {
-        List<JournalCodec.Line> lines = codec.journal("").read(bytes, name).lines();
-        String lineage = lines.stream()
-                .map(JournalCodec.Line::entry)
-                .filter(JournalEntry.Opened.class::isInstance)
-                .map(entry -> ((JournalEntry.Opened) entry).lineage())
-                .findFirst()
-                .orElse("");
-        return codec.journal(lineage)
-                .writer(serial)
-                .encode(lines.stream().map(JournalCodec.Line::entry).toList());
+    @Override
+    public final void requestCleanup() {
+        fence().checkHeld();
+        backend.create(CLEANUP, new byte[] {'\n'});
+    }
+
+    @Override
+    public final boolean needsCleanup() {
+        return backend.exists(CLEANUP);
+    }
+
+    @Override
+    public final List<String> cleanGenerations(State current, StateFilter filter) {
+        // The current state changes only with a new serial.
+        String snapshot = ObjectName.SNAPSHOT.of(current.serial());
+        List<UserError> unreadable = new GenerationRewriter(codec, filter, /* rewritesUnchanged= */ false, fence())
+                .rewrite(backend, name -> !name.equals(snapshot));
+        List<String> reasons = Stream.concat(
+                        unreadable.stream().map(UserError::getMessage),
+                        rewriteCopies(filter, /* rewritesUnchanged= */ false))
+                .toList();
+        backend.remove(CLEANUP);
+        return reasons;
+    }
+
+    private Stream<String> rewriteCopies(StateFilter filter, boolean rewritesUnchanged) {
+        GenerationRewriter rewriter =
+                new GenerationRewriter(codec.allowingPlaintext(), filter, rewritesUnchanged, fence());
+        return localCopies().stream()
+                .flatMap(copy -> rewriter.rewrite(copy, _ -> true).stream())
+                .map(UserError::getMessage);
+    }
+
+    /** Returns the places on this machine that may hold copies of the state's snapshots and journals. */
+    protected List<Backend> localCopies() {
+        return List.of();
     }
 
     /** Returns the location of the state, for messages. */

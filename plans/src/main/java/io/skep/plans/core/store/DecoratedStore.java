@@ -1,12 +1,15 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateFilter;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -37,6 +40,31 @@ public record DecoratedStore(StateStore store, UnaryOperator<State> onLoad, bool
     @Override
     public List<RunRecord> latestRuns(int limit) throws InterruptedException {
         return store.latestRuns(limit);
+    }
+
+    @Override
+    public void recallDigests(Collection<Resource> resources) {
+        store.recallDigests(resources);
+    }
+
+    @Override
+    public void saveDigests(String lineage, Collection<Resource> resources, boolean isApplied) {
+        store.saveDigests(lineage, resources, isApplied);
+    }
+
+    @Override
+    public void requestCleanup() {
+        store.requestCleanup();
+    }
+
+    @Override
+    public boolean needsCleanup() {
+        return store.needsCleanup();
+    }
+
+    @Override
+    public List<String> cleanGenerations(State current, StateFilter filter) {
+        return store.cleanGenerations(current, filter);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.skep.plans.core.store;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.ChecksummedDocument;
+import io.skep.plans.core.format.DigestIndex;
 import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
@@ -34,6 +35,9 @@ public final class StateCodec {
     private static final ChecksummedDocument RUN_DOCUMENT =
             new ChecksummedDocument("run", List.of(run -> run.putArray("findings"), StateCodec::addImages), List.of());
 
+    private static final ChecksummedDocument DIGESTS_DOCUMENT =
+            new ChecksummedDocument("digests", List.of(), List.of());
+
     private final ResourceTypes types;
     private final StateEncryption encryption;
     private final Map<String, StoredJson> jsonByLineage = new ConcurrentHashMap<>();
@@ -52,6 +56,11 @@ public final class StateCodec {
     /** Returns a copy without encryption, for {@code skep state pull} and {@code skep state push}. */
     public StateCodec withoutEncryption() {
         return new StateCodec(types);
+    }
+
+    /** Returns a copy that also reads files from before the state was encrypted. */
+    StateCodec allowingPlaintext() {
+        return new StateCodec(types, encryption.allowingPlaintext());
     }
 
     /** Serializes a state as a snapshot. */
@@ -109,6 +118,16 @@ public final class StateCodec {
      */
     private byte[] encryptRun(long serial, byte[] document) {
         return encryption.encrypt(new EncryptionContext(RUN_DOCUMENT.contentKey(), "", serial), document);
+    }
+
+    byte[] encodeDigests(DigestIndex index) {
+        EncryptionContext context = new EncryptionContext(DIGESTS_DOCUMENT.contentKey(), index.lineage(), 0);
+        return encryption.encrypt(context, DIGESTS_DOCUMENT.write(index, json("")));
+    }
+
+    DigestIndex decodeDigests(byte[] bytes, String name) {
+        byte[] document = encryption.decrypt(DIGESTS_DOCUMENT.contentKey(), bytes, name);
+        return DIGESTS_DOCUMENT.read(document, name, DigestIndex.class, json(""));
     }
 
     /** Serializes a lock record. */

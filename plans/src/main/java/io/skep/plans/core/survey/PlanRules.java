@@ -21,12 +21,17 @@ import java.util.Set;
  *
  * @param ordering the ordering rules and checks, which the constructor sorts by their stages
  */
-public record PlanRules(List<OrderRule> ordering, List<Survey<?>> surveys, List<Forecast> forecasts) {
+public record PlanRules(
+        List<OrderRule> ordering,
+        List<Survey<?>> surveys,
+        List<Forecast> forecasts,
+        List<PlannedImplication> implications) {
     public PlanRules {
         ordering =
                 ordering.stream().sorted(Comparator.comparing(OrderRule::stage)).toList();
         surveys = List.copyOf(surveys);
         forecasts = List.copyOf(forecasts);
+        implications = List.copyOf(implications);
         Set<Class<?>> resultTypes = new HashSet<>();
         for (Survey<?> survey : surveys) {
             if (!resultTypes.add(survey.type())) {
@@ -38,11 +43,11 @@ public record PlanRules(List<OrderRule> ordering, List<Survey<?>> surveys, List<
 
     /** Returns these rules, without surveys and forecasts. */
     public static PlanRules of(List<OrderRule> ordering) {
-        return new PlanRules(ordering, List.of(), List.of());
+        return new PlanRules(ordering, List.of(), List.of(), List.of());
     }
 
     public PlanRules withOrdering(List<OrderRule> others) {
-        return new PlanRules(others, surveys, forecasts);
+        return new PlanRules(others, surveys, forecasts, implications);
     }
 
     /** Runs the surveys that follow a refresh. */

@@ -88,6 +88,13 @@ public record Diagnostic(
         return new Diagnostic(Severity.WARNING, summary, detail, subjectOrNull, values, hintOrNull, tag, extras);
     }
 
+    /** Returns a copy that lets a run go on, because the cluster has this risk already or the user has asked for it. */
+    public Diagnostic withoutRefusal() {
+        return tagOrNull == null
+                ? this
+                : asWarning(new WarningTag(tagOrNull.id(), tagOrNull.risk(), tagOrNull.resources()));
+    }
+
     /** Returns a copy that is an error. */
     public Diagnostic asError() {
         return new Diagnostic(Severity.ERROR, summary, detail, subjectOrNull, values, hintOrNull, null, extras);
@@ -168,6 +175,11 @@ public record Diagnostic(
 
     public Optional<WarningTag> tag() {
         return Optional.ofNullable(tagOrNull);
+    }
+
+    /** Returns whether this is a warning that stops a run unless the user accepts it. */
+    public boolean refuses() {
+        return tagOrNull != null && tagOrNull.refuses();
     }
 
     /** Returns the risk of a warning, and {@link Risk#NONE} for an error. */

@@ -20,4 +20,12 @@ public enum Risk {
     public boolean isHazard() {
         return this != NONE;
     }
+
+    /** Returns whether a run needs the user's specific consent to bring this risk about. */
+    public boolean needsConsent() {
+        return switch (this) {
+            case FAILURE, EXPOSURE, LOCKOUT, DATA -> true;
+            case NONE, UNKNOWN, OUTAGE -> false;
+        };
+    }
 }

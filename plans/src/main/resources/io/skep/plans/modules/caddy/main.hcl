@@ -93,8 +93,17 @@ locals {
     [for domain, site in var.sites : "${trimprefix(domain, "http://")}=${try(site.service.name, site.service)}"],
   )
 
+  # Docker relays IPv6 clients from the private address of a bridge's gateway, so no range of trusted addresses may have
+  # that one. It differs between nodes. The loaders find it in the host's routes.
+  own_lines       = join("\n", concat([var.options, var.caddyfile], [for site in var.sites : "${site.directives}\n${site.proxy}"]))
+  has_ranges      = can(regex("remote_ip|client_ip|trusted_proxies", local.own_lines))
+  hides_gateway   = issensitive(local.has_ranges) ? nonsensitive(local.has_ranges) : local.has_ranges
+  loader_networks = local.hides_gateway ? ["host"] : []
+
   # The Caddyfile cannot refer to the proxy, which depends on it. So the loader fills in the proxy's name.
-  loader     = file("${path.module}/load.sh")
+  load       = file("${path.module}/load.sh")
+  exclusion  = file("${path.module}/exclude-gateway.sh")
+  loader     = local.hides_gateway ? "${local.load}${local.exclusion}" : local.load
   loader_env = { XDG_DATA_HOME = "/tmp", XDG_CONFIG_HOME = "/tmp", DIRECTORY = local.directory, SERVICE = "{{.Service.Name}}" }
 
   mounts = concat(
@@ -127,6 +136,7 @@ service "reload" {
   host          = var.host
   on_hosts      = local.hosts
   constraints   = var.constraints
+  networks      = local.loader_networks
   env           = local.loader_env
   command       = ["sh", "-ec", "${local.loader}load"]
 
@@ -165,6 +175,7 @@ service "sync" {
   host          = var.host
   on_hosts      = local.hosts
   constraints   = var.constraints
+  networks      = local.loader_networks
   env           = local.loader_env
   endpoint_mode = "dnsrr"
 

@@ -34,6 +34,14 @@ class KeyBundleTest {
     }
 
     @Test
+    void decrypts_format_2() throws IOException {
+        try (InputStream fixture = Objects.requireNonNull(getClass().getResourceAsStream("keys-2.json"))) {
+            assertThat(KeyBundle.decrypt(fixture.readAllBytes(), "keys-2.json", ENCRYPTION))
+                    .isEqualTo(bundle("keys/swarm_unlock_key", "a key\n"));
+        }
+    }
+
+    @Test
     void a_bundle_is_neither_written_nor_read_unencrypted() {
         assertThatThrownBy(() -> bundle(CA, "ca").encrypt(StateEncryption.NONE))
                 .isInstanceOf(IllegalStateException.class);

@@ -148,11 +148,11 @@ class PlanFileTest {
     @Test
     void rejects_a_plan_from_a_newer_version() throws Exception {
         PlanFile.write(file, fixture.plan(desired()), CoreFixture.TYPES, StateEncryption.NONE);
-        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 9", "\"format_version\" : 10"));
+        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 10", "\"format_version\" : 11"));
 
         assertThatThrownBy(() -> PlanFile.read(file, CoreFixture.TYPES, StateEncryption.NONE))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("newer skep (format 10");
+                .hasMessageContaining("newer skep (format 11");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateFilter;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
@@ -91,6 +92,26 @@ public abstract class StateStoreContract {
         assertThat(after.serial()).isEqualTo(1);
         assertThat(currentState()).isEqualTo(after);
         assertThat(currentState().resource(HOST).orElseThrow().spec()).isEqualTo(SPEC);
+    }
+
+    @Test
+    void a_cleanup_rewrites_the_earlier_snapshots_and_the_journals() {
+        Journal journal = store().openJournal(initializeState(), "shop", "plan");
+        journal.append(List.of(BEGUN));
+        journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
+        journal.close(currentState());
+        store().requestCleanup();
+        State current = store().replace(currentState(), currentState());
+        StateFilter filter = new StateFilter((_, _) -> Entries.NONE, (_, output) -> output, message -> message);
+        assertThat(store().needsCleanup()).isTrue();
+
+        assertThat(store().cleanGenerations(current, filter)).isEmpty();
+
+        Generations generations = store().generations();
+        assertThat(generations.stateAt(1).resource(HOST).orElseThrow().spec()).isEqualTo(Entries.NONE);
+        assertThat(generations.readJournal(1)).contains(filter.apply(BEGUN), filter.apply(SETTLED));
+        assertThat(currentState()).isEqualTo(current);
+        assertThat(store().needsCleanup()).isFalse();
     }
 
     @Test

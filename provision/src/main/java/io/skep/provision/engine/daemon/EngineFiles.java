@@ -147,8 +147,13 @@ public record EngineFiles(ObjectNode daemonJson, String environmentFile, TlsFile
 
     /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     public void write(Connection host, EngineFiles before) throws RemoteException, InterruptedException {
+        write(host, before, /* hasSecret= */ false);
+    }
+
+    /** Writes the files. With a secret in it, {@code daemon.json} is closed to other users. */
+    void write(Connection host, EngineFiles before, boolean hasSecret) throws RemoteException, InterruptedException {
         if (!daemonJson.equals(before.daemonJson)) {
-            HostSetup.read(host).writeDaemonJson(host, daemonJson);
+            HostSetup.read(host).writeDaemonJson(host, daemonJson, hasSecret);
         }
         if (!environmentFile.equals(before.environmentFile)) {
             EnvironmentFile.of(host).write(host, environmentFile);

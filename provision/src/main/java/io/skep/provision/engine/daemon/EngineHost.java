@@ -8,6 +8,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -92,10 +93,19 @@ public record EngineHost(ApplyContext context, Address engine, Connection connec
         }
     }
 
-    /** Backs up the current files and writes the new ones. */
-    public void write(EngineFiles after, EngineFiles before) throws RemoteException, InterruptedException {
+    /**
+     * Backs up the current files and writes the new ones.
+     *
+     * @param spec the step's spec, in which secrets are still marked
+     */
+    public void write(EngineFiles after, EngineFiles before, Entries spec)
+            throws RemoteException, InterruptedException {
         EngineFiles.requireSuccess(connection.run(EngineFiles.BACK_UP));
-        after.write(connection, before);
+        after.write(
+                connection,
+                before,
+                /* hasSecret= */ OriginalSettings.settingsOf(context.resolveDeferred(spec)).values().stream()
+                        .anyMatch(OpaqueValues::containsSecret));
     }
 
     /**

@@ -151,10 +151,13 @@ public record HostSetup(Map<String, List<String>> lines) {
     /**
      * Replaces the content of {@code daemon.json}, preserving its mode and owner. If it is a symbolic link, the target
      * is written.
+     *
+     * @param hasSecret whether other users lose their access
      */
-    void writeDaemonJson(Connection host, ObjectNode daemon) throws RemoteException, InterruptedException {
+    void writeDaemonJson(Connection host, ObjectNode daemon, boolean hasSecret)
+            throws RemoteException, InterruptedException {
         String path = firstLine("link", EngineFiles.DAEMON_JSON);
-        String mode = firstLine("mode", "644");
+        String mode = hasSecret ? firstLine("mode", "644").replaceFirst(".$", "0") : firstLine("mode", "644");
         String owner = firstLine("owner", "0:0");
         boolean hasDefaultMetadata = path.equals(EngineFiles.DAEMON_JSON) && mode.equals("644") && owner.equals("0:0");
         if (daemon.isEmpty() && hasDefaultMetadata) {
@@ -164,6 +167,9 @@ public record HostSetup(Map<String, List<String>> lines) {
         host.upload(JsonValues.toBytes(daemon), path, "0".repeat(Math.max(0, 4 - mode.length())) + mode);
         if (!owner.equals("0:0")) {
             EngineFiles.requireSuccess(host.run(Command.mutating("chown", owner, path)));
+        }
+        if (mode.endsWith("0") && Rootless.readUser(host).isPresent()) {
+            EngineFiles.requireSuccess(host.run(RootlessService.SHARE_SETTINGS));
         }
     }
 

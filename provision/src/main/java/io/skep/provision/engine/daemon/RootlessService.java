@@ -60,6 +60,13 @@ public final class RootlessService {
     /** {@link #USER_VARIABLES} for the user that {@link Rootless#MARKER_FILE} names. */
     private static final String MARKER_USER_VARIABLES = "user=$(cat " + Rootless.MARKER_FILE + ")\n" + USER_VARIABLES;
 
+    /** Lets the user's group read a {@code daemon.json} that is closed to other users. Follows {@link #USER_VARIABLES}. */
+    private static final String SHARE = """
+            [ ! -e %1$s ] || $own test -r %1$s || { chgrp "$(id -g "$user")" %1$s && chmod g+r %1$s; } || exit 1
+            """.formatted(EngineFiles.DAEMON_JSON);
+
+    public static final Command SHARE_SETTINGS = Command.mutating("sh", "-c", MARKER_USER_VARIABLES + SHARE);
+
     /**
      * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
      */
@@ -67,7 +74,7 @@ public final class RootlessService {
     private static final Command RESTART = Command.mutating(
                     "sh",
                     "-c",
-                    MARKER_USER_VARIABLES + TimeLimits.scaleScript("""
+                    MARKER_USER_VARIABLES + SHARE + TimeLimits.scaleScript("""
             systemctl start "user@$uid.service" || exit 1
             cat %s 2> /dev/null | $own sh -c 'umask 077; mkdir -p "$1" && cat > "$1/skep.conf"' sh "$unit.d" || exit 1
             $own systemctl --user daemon-reload

@@ -3,6 +3,8 @@ package io.skep.provision.engine.rules;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.net.Cidr;
+import io.skep.plans.hcl.net.PublicAddresses;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -11,7 +13,6 @@ import io.skep.provision.engine.daemon.ServiceDropIn;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.TopologyFacts;
 import io.skep.provision.warning.EngineWarnings;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
  * manager is lost, and each change restarts every engine.
  */
 public final class ManagerProxyWarning implements PlanCheck {
+
+    /** The private ranges that the default {@code no_proxy} lacks. Adding them there would restart every engine. */
+    private static final List<Cidr> PRIVATE_BUT_PROXIED = Stream.of(
+                    "100.64.0.0/10", "169.254.0.0/16", "fc00::/7", "fe80::/10")
+            .map(range -> Cidr.parse(range).orElseThrow())
+            .toList();
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
@@ -42,7 +49,7 @@ public final class ManagerProxyWarning implements PlanCheck {
         List<String> publicAddresses = context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> TopologyFacts.SwarmNode.of(spec(context, node)).isManager())
                 .flatMap(node -> advertiseAddress(context, node).stream())
-                .filter(ManagerProxyWarning::isPublic)
+                .filter(ManagerProxyWarning::isProxied)
                 .distinct()
                 .sorted()
                 .toList();
@@ -82,13 +89,11 @@ public final class ManagerProxyWarning implements PlanCheck {
                 : Optional.empty();
     }
 
-    /** Returns whether the text is a public IP address or range. */
-    private static boolean isPublic(String configured) {
-        try {
-            InetAddress address = InetAddress.ofLiteral(configured.replaceFirst("/\\d+$", ""));
-            return !address.isSiteLocalAddress() && !address.isLoopbackAddress() && !address.isAnyLocalAddress();
-        } catch (IllegalArgumentException notAnIpAddress) {
-            return false;
-        }
+    /** Returns whether the text is an IP address or range that the default {@code no_proxy} does not cover. */
+    private static boolean isProxied(String configured) {
+        return Cidr.parseBlockOrAddress(configured)
+                .filter(address -> PublicAddresses.isPublic(address)
+                        || PRIVATE_BUT_PROXIED.stream().anyMatch(range -> range.contains(address)))
+                .isPresent();
     }
 }

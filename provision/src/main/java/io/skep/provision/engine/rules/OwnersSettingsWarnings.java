@@ -6,6 +6,7 @@ import io.skep.plans.core.model.order.PlanCheck;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.spec.EngineSpec;
@@ -35,7 +36,10 @@ public final class OwnersSettingsWarnings implements PlanCheck {
                 warnings.add(liveRestore(engine));
             }
             if (!file.get().iptables() && joins && staysInFile(context, engine, "iptables")) {
-                warnings.add(iptablesOff(engine));
+                // A node that only joins again has run with the setting.
+                boolean hasRun =
+                        context.isStored(engine.node()) || context.observed(engine.node()) instanceof Observed.Present;
+                warnings.add(hasRun ? iptablesOff(engine).withoutRefusal() : iptablesOff(engine));
             }
         }
         return warnings;
@@ -58,8 +62,8 @@ public final class OwnersSettingsWarnings implements PlanCheck {
                                 + " turns iptables off. Its tasks reach no other machine"
                                 + " and no name server, unless your own rules forward and masquerade docker_gwbridge.")
                 .withHint(
-                        "Set options = { iptables = true } in the engine block. Published ports then bypass ufw, and a"
-                                + " firewall block closes them.");
+                        "Set options = { iptables = true } in the engine block, and add a firewall block, because published"
+                                + " ports then bypass ufw. If your own rules cover that bridge, set it to false.");
     }
 
     /** Returns whether the topology leaves a key to the host's owner. */

@@ -130,7 +130,7 @@ record VersionCheck(
                         "The socket is mounted by " + names(clients) + ". " + sayWhichRun(upgraded) + ".");
     }
 
-    /** Warns for as long as the swarm is split, also if nothing changes. */
+    /** Warns for as long as the swarm is split, but refuses only a run that splits it, or that newly encrypts a network. */
     private Optional<Diagnostic> encryption() {
         List<EngineMove> inside =
                 select(node -> node.inSwarm() && node.versions().anyMatch(note::covers));
@@ -139,17 +139,28 @@ record VersionCheck(
         if (inside.isEmpty() || outside.isEmpty() || select(EngineMove::inSwarm).size() < 2) {
             return Optional.empty();
         }
-        List<Address> networks =
-                matching(Kinds.NETWORK, spec -> Network.of(spec).encrypted().is(true));
+        Predicate<Entries> isEncrypted = spec -> Network.of(spec).encrypted().is(true);
+        List<Address> networks = matching(Kinds.NETWORK, isEncrypted);
         boolean isAhead = tense == Tense.PLANNED && engines.stream().anyMatch(EngineMove::arrives);
+        boolean isNew = !wasSplit()
+                || workloads.apply(Kinds.NETWORK).stream().anyMatch(network -> network.beginsToMatch(isEncrypted));
         return networks.isEmpty()
                 ? Optional.empty()
                 : warning(
-                        EngineWarnings.ENCRYPTED_NETWORK_SPLIT,
-                        networks,
-                        "This concerns " + names(networks) + ". " + (isAhead ? "During or after this plan, " : "")
-                                + versions() + " runs on " + hosts(inside) + ", and another version on "
-                                + hosts(outside) + ".");
+                                EngineWarnings.ENCRYPTED_NETWORK_SPLIT,
+                                networks,
+                                "This concerns " + names(networks) + ". "
+                                        + (isAhead ? "During or after this plan, " : "")
+                                        + versions() + " runs on " + hosts(inside) + ", and another version on "
+                                        + hosts(outside) + ".")
+                        .map(found -> isNew ? found : found.withoutRefusal());
+    }
+
+    private boolean wasSplit() {
+        List<String> versions = select(node -> node.inSwarm() && !node.joins()).stream()
+                .map(node -> node.before().engine())
+                .toList();
+        return versions.stream().anyMatch(note::covers) && versions.stream().anyMatch(this::isOutside);
     }
 
     /**

@@ -53,6 +53,7 @@ record SimulatedRootless(SortedMap<String, String> files, Runnable stopEngine) {
         }
         List<Command> noOps = List.of(
                 RootlessService.FIND_MISSING_PROGRAMS,
+                RootlessService.SHARE_SETTINGS,
                 RootlessService.prerequisitesCommand(lastArgument),
                 RootlessService.createDataRootCommand(lastArgument),
                 ChangeEngineUser.ownerCommand(lastArgument));

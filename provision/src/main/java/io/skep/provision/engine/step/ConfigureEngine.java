@@ -204,7 +204,7 @@ public record ConfigureEngine(
         StorageChange.check(host, change, upgrades);
         checkPreconditions(change, awaitsRestart);
         host.requireUnedited(before);
-        host.write(change.after(), before);
+        host.write(change.after(), before, spec);
         CommandResult validation = host.connection().run(EngineService.VALIDATE);
         if (!validation.isSuccess()) {
             EngineFiles.requireSuccess(host.connection().run(EngineFiles.RESTORE));
@@ -236,7 +236,7 @@ public record ConfigureEngine(
      * Writes and validates the new files, and then reloads or restarts the engine. Restores the
      * previous files if the engine rejects the new ones or does not come up.
      */
-    private static void apply(
+    private void apply(
             EngineHost host, EngineDowntime downtime, SettingsChange change, EngineSpec desired, boolean awaitsRestart)
             throws RemoteException, InterruptedException {
         EngineStatus status = change.status();
@@ -247,7 +247,7 @@ public record ConfigureEngine(
             downtime.checkDeclared();
         }
         host.requireUnedited(before);
-        host.write(after, before);
+        host.write(after, before, spec);
         CommandResult validation = host.connection().run(EngineService.VALIDATE);
         if (!validation.isSuccess()) {
             throw rollBackRejected(host, downtime, status, awaitsRestart, validation.stdout());

@@ -113,7 +113,7 @@ public record InstallEngine(
         boolean firstInstall = !before.installed();
         boolean installsPackages = isRequired(host, before, desired);
         if (installsPackages) {
-            installPackages(host, snapshot, before, resolved, downtime, /* postponesRestart= */ false);
+            installPackages(host, snapshot, before, spec, downtime, /* postponesRestart= */ false);
             after = host.snapshot().status();
         } else {
             StartHooks.keep(host);
@@ -183,11 +183,11 @@ public record InstallEngine(
             EngineHost host,
             EngineSnapshot snapshot,
             EngineStatus before,
-            Entries resolved,
+            Entries spec,
             EngineDowntime downtime,
             boolean postponesRestart)
             throws RemoteException, InterruptedException {
-        EngineSpec desired = EngineSpec.of(resolved);
+        EngineSpec desired = EngineSpec.of(host.context().resolve(spec));
         downtime.checkDeclared();
         checkNoSnap(host, before);
         HostFacts facts = host.facts();
@@ -195,7 +195,7 @@ public record InstallEngine(
         checkOrigin(host, installer, before, desired);
         KernelModules.ensure(host, facts, desired);
         if (!before.installed()) {
-            writeInitialSettings(host, snapshot, before, resolved);
+            writeInitialSettings(host, snapshot, before, spec);
         } else {
             // The new packages may pull in others that reload the system's settings, which can turn forwarding off.
             StartHooks.keep(host);
@@ -219,9 +219,9 @@ public record InstallEngine(
         HostFacts.invalidate(host.connection());
     }
 
-    private static void writeInitialSettings(
-            EngineHost host, EngineSnapshot first, EngineStatus before, Entries resolved)
+    private static void writeInitialSettings(EngineHost host, EngineSnapshot first, EngineStatus before, Entries spec)
             throws RemoteException, InterruptedException {
+        Entries resolved = host.context().resolve(spec);
         EngineSpec desired = EngineSpec.of(resolved);
         EngineSnapshot snapshot = first;
         if (!desired.isRootless() && snapshot.isRootless()) {
@@ -250,7 +250,7 @@ public record InstallEngine(
         HostLinks links = snapshot.links();
         BridgeRanges ranges = BridgeRanges.of(links, host.context());
         ObjectNode settings = InitialRanges.addTo(files.daemonJson(), flags, ranges, host.context());
-        host.write(files.withDaemonJson(ImageStore.chooseForEmptyRoot(host, desired, settings, flags)), current);
+        host.write(files.withDaemonJson(ImageStore.chooseForEmptyRoot(host, desired, settings, flags)), current, spec);
         if (links.hasBridgedLink()) {
             // The first start may already make the firewall see bridged traffic.
             StartHooks.keep(host);

@@ -92,7 +92,7 @@ final class SharedRestart {
             return;
         }
         if (InstallEngine.isRequired(host, before, desired)) {
-            InstallEngine.installPackages(host, snapshot, before, resolved, downtime, /* postponesRestart= */ true);
+            InstallEngine.installPackages(host, snapshot, before, step.spec(), downtime, /* postponesRestart= */ true);
             upgraded = true;
         } else {
             StartHooks.keep(host);

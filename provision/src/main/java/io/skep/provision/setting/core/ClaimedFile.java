@@ -97,9 +97,16 @@ public record ClaimedFile(String record, String path) {
         } else if (!seen.intent().ignores(CONTENT)) {
             seen.setContent(
                     seen.facts().file(path), notes.has(SHARED) || seen.intent().phase() == Phase.PLAN_OF_REMOVAL);
-        } else if (notes.has(CLAIMED) && !notes.has(SHARED)) {
-            seen.noteUnrecordedSharing();
         }
+    }
+
+    /** Shows how the mode changes if the block sets none, and the content is sensitive. */
+    public void observeMode(SettingObservation seen, Optional<byte[]> content) {
+        Optional<HostFile> file = seen.facts().file(path);
+        Optional<String> wanted = seen.hasDesired()
+                ? content.map(HostFile::fingerprintOf)
+                : Optional.of(seen.facts().record(record).text(WRITTEN));
+        PrivateMode.observe(seen, file, wanted.equals(file.map(HostFile::fingerprint)));
     }
 
     public boolean isClaimed(SettingChange change) {
@@ -188,7 +195,7 @@ public record ClaimedFile(String record, String path) {
         Optional<HostFile> file = change.facts().file(path);
         FileOwner owner = given.withoutIgnored(change, file);
         if ((file.isEmpty() || !change.ignores(CONTENT)) && noteAndCompare(change, HostFile.fingerprintOf(content))) {
-            change.write(path, content, owner, defaultMode, validate);
+            change.write(path, content, PrivateMode.forWriting(change, owner, file), defaultMode, validate);
             return true;
         } else if (file.filter(HostFile::isLink).isPresent() && !owner.equals(FileOwner.UNCHANGED)) {
             change.refuse(path + " is a link, so name the file that it points to");

@@ -92,7 +92,6 @@ public final class SettingChange {
             }
         }
         setting.apply(this);
-        noteSensitivity();
     }
 
     private void warnOfRestarts() {
@@ -117,18 +116,6 @@ public final class SettingChange {
                             other + " manages " + claim + " too. Each apply sets its own values.", lineage));
         }
         record.own(intent.owner(), address.block(), arriving);
-    }
-
-    /** Marks the records of sensitive content, so that the plan of another block or topology hides that content too. */
-    private void noteSensitivity() {
-        for (String claim : setting.claims()) {
-            UndoRecord record = record(setting.record(claim));
-            if (record.exists() && intent.sensitive()) {
-                record.put(UndoRecord.SENSITIVE);
-            } else if (record.exists() && !ignores(SettingKind.CONTENT)) {
-                record.remove(UndoRecord.SENSITIVE);
-            }
-        }
     }
 
     /** Ends this topology's ownership of a claim. Only the last owner to leave restores what was there. */

@@ -6,6 +6,7 @@ import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a decision depends on besides the block and the host.
@@ -52,6 +53,11 @@ public record SettingIntent(
 
     public SettingIntent withSensitive(boolean other) {
         return new SettingIntent(phase, ignored, dropped, arriving, differs, other, login, owner);
+    }
+
+    public SettingIntent alsoIgnoring(List<String> fields) {
+        List<String> all = Stream.concat(ignored.stream(), fields.stream()).toList();
+        return new SettingIntent(phase, all, dropped, arriving, differs, sensitive, login, owner);
     }
 
     public boolean ignores(String field) {

@@ -47,7 +47,6 @@ public final class SettingObservation {
     private final List<Diagnostic> warnings = new ArrayList<>();
     private Entries values;
     private Entries changes = Entries.NONE;
-    private boolean unrecordedSharing;
 
     /** Takes the specs that the host was asked about, with the stored one first. */
     public SettingObservation(
@@ -164,7 +163,7 @@ public final class SettingObservation {
                 spec -> spec.get(field) instanceof Value.Text(String text) && describesHost.test(text));
     }
 
-    /** Sets a field that may be sensitive. */
+    /** Sets a field to a text from a host's file. */
     public void setHidden(String field, String observed) {
         set(field, hide(Values.text(observed)));
     }
@@ -198,7 +197,11 @@ public final class SettingObservation {
 
     /** Warns in every plan, even one that changes nothing. */
     public void warn(WarningType type, String detail, String hint) {
-        warnings.add(type.of(detail).withHint(hint));
+        warn(type.of(detail).withHint(hint));
+    }
+
+    public void warn(Diagnostic warning) {
+        warnings.add(warning);
     }
 
     /**
@@ -212,24 +215,25 @@ public final class SettingObservation {
                     spec -> bytes(spec, field)
                             .map(HostFile::fingerprintOf)
                             .equals(Optional.of(HostFile.fingerprintOf(file))));
-            values = values.with(field, hide(values.get(field)));
+            if (specs().anyMatch(SettingObservation::isSensitive)) {
+                values = values.with(field, hide(values.get(field)));
+            }
         }
     }
 
     /**
-     * Returns a file's content as the field would give it, or else a description.
+     * Returns a file's content as the field would give it, or else a description. Content that no spec has is sensitive.
      *
-     * @param isForeign whether content that no spec has must not be shown
+     * @param isForeign whether content that no spec has is only described
      */
     public Value content(Optional<HostFile> file, String field, boolean isForeign) {
         Optional<byte[]> inSpec = contentInSpecs(HostFile.fingerprintOf(file));
         if (inSpec.isEmpty() && isForeign && file.filter(HostFile::isRegular).isPresent()) {
             return Values.text("(content that skep did not write)");
         }
-        return Values.text(inSpec.or(() -> file.flatMap(HostFile::content))
-                .map(bytes -> spell(bytes, field))
-                .or(() -> file.map(HostFile::describe))
-                .orElse("(no file)"));
+        return inSpec.or(() -> file.flatMap(HostFile::content))
+                .map(bytes -> hide(Values.text(spell(bytes, field)), inSpec.isPresent() || bytes.length == 0))
+                .orElseGet(() -> Values.text(file.map(HostFile::describe).orElse("(no file)")));
     }
 
     /**
@@ -253,14 +257,31 @@ public final class SettingObservation {
                 : "(" + content.length + " bytes that are not UTF-8)";
     }
 
-    /** Marks the host's content as sensitive if this block's content is, or if another block may have left a secret there. */
+    /** Marks a text from a host's file as sensitive, unless it is the block's own content and that is not sensitive. */
     public Value hide(Value content) {
-        boolean pathHasHeldSecret = intent.sensitive()
-                || facts.all("note").stream().anyMatch(note -> note.endsWith("\t" + UndoRecord.SENSITIVE));
-        boolean isOwnContent =
-                specs().anyMatch(spec -> content.equals(spec.get(CONTENT)) || content.equals(spec.get(CONTENT_BASE64)));
-        boolean mayBeSecret = (pathHasHeldSecret && !isOwnContent) || specs().anyMatch(SettingObservation::isSensitive);
+        return hide(
+                content,
+                specs().anyMatch(
+                                spec -> content.equals(spec.get(CONTENT)) || content.equals(spec.get(CONTENT_BASE64))));
+    }
+
+    private Value hide(Value content, boolean isKnown) {
+        boolean mayBeSecret = !isKnown || specs().anyMatch(SettingObservation::isSensitive);
         return content instanceof Value.Text && mayBeSecret ? new Value.Secret(content, OBSERVED) : content;
+    }
+
+    /** Returns whether the setting is to have sensitive content. Without a topology, as for {@code status}, the state decides. */
+    boolean desiresSecret() {
+        return intent.phase() != SettingIntent.Phase.PLAN_OF_REMOVAL
+                && target.desired()
+                        .or(target::stored)
+                        .filter(SettingObservation::isSensitive)
+                        .isPresent();
+    }
+
+    /** Returns whether a plan compares the host with a block. A refresh alone has only the state. */
+    public boolean hasDesired() {
+        return target.desired().isPresent();
     }
 
     /**
@@ -276,15 +297,6 @@ public final class SettingObservation {
                 values = values.with(field, new Value.Secret(content, OBSERVED));
             }
         }
-    }
-
-    void noteUnrecordedSharing() {
-        unrecordedSharing = true;
-    }
-
-    /** Returns whether the content is ignored, although the host's record does not say so yet. */
-    public boolean hasUnrecordedSharing() {
-        return unrecordedSharing;
     }
 
     public Entries values() {

@@ -147,6 +147,13 @@ public final class SettingScript {
         return withInput(Command.mutating("sh", "-s", MARKER), text).withTimeout(LONG_TIMEOUT);
     }
 
+    /** Returns a command that makes a query's calls outside any transaction, and is meant to run detached. */
+    public static Command detached(Query query) {
+        String text = core("facts") + core("transaction") + query.functions() + "set -e\n" + format(query.calls());
+        return Command.mutating("sh", "-c", "{\n" + text + "} < /dev/null 2>&1\n", MARKER)
+                .withTimeout(LONG_TIMEOUT);
+    }
+
     /** Returns the command that makes a change. Unless it is to run detached, the actions are in its input. */
     static Command change(
             Setting setting, String subject, String revision, List<List<String>> actions, boolean detached) {

@@ -25,8 +25,6 @@ public final class UndoRecord {
 
     public static final String STORE = "/var/lib/skep/settings/";
 
-    static final String SENSITIVE = "sensitive";
-
     private static final String FORMAT = "format";
     private static final String PLACE = "place";
     private static final String OWNER = "owner.";

@@ -25,7 +25,6 @@ import io.skep.provision.setting.core.SettingKind;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.core.SettingProblems;
 import io.skep.provision.setting.core.SettingScript;
-import io.skep.provision.warning.SettingWarnings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -63,7 +62,9 @@ public record FileSetting(
                                             CONTENT_BASE64,
                                             TEXT,
                                             "Binary content, as from filebase64. It may be sensitive."))
-                            .withAttributes(FileOwner.fields("\"0644\"; \"0600\" for sensitive content"))
+                            .withAttributes(
+                                    FileOwner.fields(
+                                            "\"0644\". With sensitive content, other users lose their access, and a new file gets \"0600\""))
                             .withAttributes(List.of(
                                     VALIDATE,
                                     optional(
@@ -151,20 +152,6 @@ public record FileSetting(
                 "The content starts with a byte order mark, so the host cannot use it. Save it as UTF-8 without one.");
     }
 
-    /** Warns if sensitive content goes into a file that everyone can read. Only a new file gets a private mode by default. */
-    static void warnIfPublic(SettingChange change, String path, String hint) {
-        change.facts()
-                .file(path)
-                .filter(file -> file.isRegular() && (file.mode() & 04) != 0)
-                .filter(_ -> change.intent().sensitive()
-                        && !change.ignores(CONTENT)
-                        && !change.facts().isSimulated())
-                .ifPresent(file -> change.warn(
-                        SettingWarnings.SECRET_FILE_READABLE,
-                        "%s keeps its mode %04o.".formatted(path, file.mode()),
-                        hint));
-    }
-
     private Optional<byte[]> bytes() {
         return SettingObservation.bytes(content, contentBase64);
     }
@@ -211,6 +198,10 @@ public record FileSetting(
         seen.desired(FileSetting.class)
                 .filter(next -> !next.path.equals(path) && !seen.intent().ignores(CONTENT))
                 .ifPresent(next -> next.showWhatItOverwrites(seen));
+        seen.desired(FileSetting.class)
+                .or(() -> Optional.of(this).filter(_ -> !seen.hasDesired()))
+                .filter(next -> next.mode.isEmpty())
+                .ifPresent(next -> next.file().observeMode(seen, next.bytes()));
         return found.isPresent();
     }
 
@@ -223,9 +214,7 @@ public record FileSetting(
         if (there.isPresent() && !bytes().map(HostFile::fingerprintOf).equals(there.map(HostFile::fingerprint))) {
             String field = seen.configured(CONTENT) instanceof Value.Nothing ? CONTENT_BASE64 : CONTENT;
             seen.change(
-                    CONTENT_AT_NEW_PATH,
-                    seen.hide(seen.content(there, field, /* isForeign= */ false)),
-                    seen.configured(field));
+                    CONTENT_AT_NEW_PATH, seen.content(there, field, /* isForeign= */ false), seen.configured(field));
         }
     }
 
@@ -233,9 +222,6 @@ public record FileSetting(
     public void apply(SettingChange change) {
         ownership().check(change, file().path());
         unitRecord().ifPresent(unit -> file().inherit(change, unit));
-        if (mode.isEmpty()) {
-            warnIfPublic(change, file().path(), "Set mode = \"0600\", or the mode that its readers need.");
-        }
         file().write(
                         change,
                         bytes().orElse(new byte[0]),

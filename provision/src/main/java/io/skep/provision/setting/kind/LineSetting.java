@@ -13,10 +13,12 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.setting.core.CausingFiles;
 import io.skep.provision.setting.core.ClaimedFile;
 import io.skep.provision.setting.core.FileOwner;
 import io.skep.provision.setting.core.HostFile;
 import io.skep.provision.setting.core.HostText;
+import io.skep.provision.setting.core.PrivateMode;
 import io.skep.provision.setting.core.Setting;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
@@ -91,6 +93,9 @@ record LineSetting(
      * in its position.
      */
     private static final String INSERTED = "inserted";
+
+    /** The fingerprint and the mode that the file had before a sensitive line made it private. */
+    private static final String PUBLIC = "public";
 
     /**
      * Strips a final line break from the content, and defaults {@code match} to a pattern for
@@ -185,7 +190,7 @@ record LineSetting(
 
     @Override
     public void query(SettingScript script, SettingIntent intent) {
-        // Also read the record of any file block on this path, which says whether the file is sensitive.
+        // Also read the record of any file block on this path, which another topology may own.
         script.run("say_text", path).record(ClaimedFile.at(path.orElseThrow()).record());
         script.run("say_former", record(subject().orElseThrow()), "say_content");
         sshdKeyword().ifPresent(keyword -> script.run("say_sshd_setting", keyword));
@@ -248,10 +253,11 @@ record LineSetting(
         }
         String[] fileAndLine = included.get().split(":", 2);
         if (!sshdWords(fileAndLine[1]).equalsIgnoreCase(sshdWords(content.orElse("")))) {
-            seen.warn(
-                    SettingWarnings.SSHD_LINE_OVERRIDDEN,
-                    fileAndLine[0] + " has the same setting, and sshd reads that first.",
-                    "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf.");
+            seen.warn(SettingWarnings.SSHD_LINE_OVERRIDDEN
+                    .of(fileAndLine[0] + " has the same setting, and sshd reads that first.")
+                    .withHint(
+                            "Change that file, or put the line in a file block for /etc/ssh/sshd_config.d/00-NAME.conf.")
+                    .with(new CausingFiles(List.of(fileAndLine[0]))));
         }
     }
 
@@ -288,7 +294,20 @@ record LineSetting(
                 .flatMap(other -> other.found(seen.facts()))
                 .ifPresent(
                         there -> seen.change("newly_matched", seen.hide(Values.text(there)), seen.configured(CONTENT)));
-        next.ifPresent(desired -> desired.warnOfOverride(seen, HostText.of(seen.facts(), desired.path.orElseThrow())));
+        LineSetting latest = next.orElse(this);
+        HostText text = HostText.of(seen.facts(), latest.path.orElseThrow());
+        latest.warnOfOverride(seen, text);
+        boolean isWritten = seen.hasDesired()
+                ? latest.content.isPresent() && latest.content.equals(latest.found(seen.facts()))
+                : lines.map(LineSetting::digest)
+                        .equals(Optional.of(seen.facts()
+                                .record(record(subject().orElseThrow()))
+                                .text(WRITTEN)));
+        if (!latest.absent && PrivateMode.observe(seen, text.file(), isWritten) && lines.isEmpty()) {
+            // Only an update can show the file's new mode beside the new line.
+            seen.set(CONTENT, Value.NOTHING);
+            return true;
+        }
         return absent || lines.isPresent();
     }
 
@@ -325,8 +344,6 @@ record LineSetting(
         }
         List<String> lines = new ArrayList<>(text.raw());
         if (!absent) {
-            FileSetting.warnIfPublic(
-                    change, text.path(), "Unless its directory is private, run chmod o-r on it first.");
             String line = content.orElse("");
             boolean hasWindowsLineEnds = !lines.isEmpty() && lines.getFirst().endsWith("\r");
             String raw = HostText.encode(line) + (hasWindowsLineEnds ? "\r" : "");
@@ -340,7 +357,27 @@ record LineSetting(
             }
         }
         selected.stream().sorted(Comparator.reverseOrder()).forEach(index -> lines.remove(index.intValue()));
-        text.write(change, lines, FileOwner.UNCHANGED, FileSetting.validation(validate));
+        FileOwner owner = absent || lines.equals(text.raw())
+                ? FileOwner.UNCHANGED
+                : PrivateMode.forWriting(change, FileOwner.UNCHANGED, text.file());
+        if (!owner.equals(FileOwner.UNCHANGED) && !record.has(PUBLIC)) {
+            HostFile file = text.file().orElseThrow();
+            record.put(PUBLIC, file.fingerprint(), PrivateMode.octal(file.mode()));
+        }
+        text.write(change, lines, owner, FileSetting.validation(validate));
+    }
+
+    /** Gives a file its public mode back only with the content that it had then. Newer content may hold another secret. */
+    private static FileOwner restoredOwner(SettingChange change, List<String> lines) {
+        List<String> earlier = change.record().lines(PUBLIC);
+        if (earlier.isEmpty()) {
+            return FileOwner.UNCHANGED;
+        } else if (!earlier.getFirst().equals(HostFile.fingerprintOf(HostText.join(lines)))) {
+            change.describeRemoval("the file keeps its present mode, because its content has changed");
+            return FileOwner.UNCHANGED;
+        }
+        change.describeRemoval("the file gets its earlier mode");
+        return new FileOwner(Optional.empty(), Optional.empty(), Optional.of(earlier.getLast()));
     }
 
     /**
@@ -390,7 +427,7 @@ record LineSetting(
                 lines.set(own.getFirst(), taken.removeFirst().raw());
             }
             taken.forEach(line -> lines.add(line.placeIn(lines), line.raw()));
-            text.write(change, lines, FileOwner.UNCHANGED, FileSetting.validation(validate));
+            text.write(change, lines, restoredOwner(change, lines), FileSetting.validation(validate));
         }
         record.close();
     }

@@ -1,5 +1,6 @@
 package io.skep.provision.setting.kind;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
 import io.skep.provision.setting.core.UndoRecord;
@@ -61,11 +62,11 @@ record MountDisk(SettingFacts facts, String device) {
                     + " is another. To use that one, set device to its UUID or to a name in /dev/disk/by-id");
         } else if (named.path().isPresent()) {
             // The user has changed device, or a stable name such as a label now belongs to another disk.
-            change.warn(
-                    SettingWarnings.MOUNT_CHANGES_DISK,
-                    device + " is not the disk that skep mounted at " + point
-                            + ", and takes its place. Settings below it need a second apply.",
-                    "To keep the disk, set device = \"" + recordedDisk.device() + "\".");
+            Diagnostic warning = SettingWarnings.MOUNT_CHANGES_DISK
+                    .of(device + " is not the disk that skep mounted at " + point
+                            + ", and takes its place. Settings below it need a second apply.")
+                    .withHint("To keep the disk, set device = \"" + recordedDisk.device() + "\".");
+            change.warn(unchanged ? warning : warning.withoutRefusal());
         }
         // If the named disk is not attached, check() reports it as missing.
         return named;
@@ -136,8 +137,9 @@ record MountDisk(SettingFacts facts, String device) {
      *
      * @param obstacle why a blank disk must not be formatted, as the rest of a sentence that starts
      *     with the device; empty if it may be
+     * @param isAskedFor whether the block says {@code format = true}
      */
-    boolean check(SettingChange change, String type, Optional<String> obstacle) {
+    boolean check(SettingChange change, String type, Optional<String> obstacle, boolean isAskedFor) {
         String found = probe("TYPE").orElse("") + probe("PTTYPE").orElse("");
         if (path().isEmpty()) {
             change.missing("device " + device);
@@ -157,10 +159,12 @@ record MountDisk(SettingFacts facts, String device) {
             change.refuse(device + obstacle.get());
         } else {
             change.requireProgram("mkfs." + type);
-            change.warn(
-                    SettingWarnings.DEVICE_FORMATTED,
-                    device + " is blank, and gets a new " + type + " file system.",
-                    "If it should hold data, check the device before you apply.");
+            if (!isAskedFor) {
+                change.warn(
+                        SettingWarnings.DEVICE_FORMATTED,
+                        device + " is blank, and would get a new " + type + " file system.",
+                        "Check that it is the new, empty disk, and add format = true to the block.");
+            }
             return true;
         }
         return false;

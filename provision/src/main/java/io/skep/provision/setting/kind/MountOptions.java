@@ -113,4 +113,18 @@ final class MountOptions {
                 .filter(option -> option.matches("(mode|uid|gid)=.*"))
                 .collect(Collectors.toSet());
     }
+
+    /** Hides each value that the topology does not have, because fstab may hold a share's password under any name. */
+    static String hideValues(String options, Stream<String> declared) {
+        List<String> known =
+                declared.flatMap(text -> Stream.of(text.split(",", -1))).toList();
+        return Stream.of(options.split(",(?=[\\w.-]+=)", -1))
+                .map(part -> hideValue(part, known))
+                .collect(Collectors.joining(","));
+    }
+
+    /** A hidden value takes the words after it along, because it may contain a comma. */
+    private static String hideValue(String part, List<String> known) {
+        return known.contains(part.split(",", 2)[0]) ? part : part.replaceFirst("=.*", "=(hidden)");
+    }
 }

@@ -15,7 +15,6 @@ import static io.skep.provision.setting.kind.MountOptions.isMountedWith;
 
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.schema.SpecReader.Default;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.core.AssumedSetting;
 import io.skep.provision.setting.core.Setting;
@@ -38,11 +37,8 @@ import java.util.stream.Stream;
  * device} the entry was made.
  */
 public record MountSetting(
-        Optional<String> path,
-        Optional<String> device,
-        String type,
-        String options,
-        @Default("true") boolean format) implements Setting {
+        Optional<String> path, Optional<String> device, String type, String options, Optional<Boolean> format)
+        implements Setting {
 
     /** The difference of a mount that holds containerd's data, if containerd does not wait for the mount at boot. */
     public static final String CONTAINERD_WAITS = "containerd_waits";
@@ -62,7 +58,10 @@ public record MountSetting(
                                     "A device, \"UUID=...\", \"LABEL=...\" or a share such as \"10.0.0.5:/srv\"."),
                             defaulted("type", TEXT, Values.text("ext4"), "The type of file system."),
                             defaulted("options", TEXT, Values.text("defaults"), "Mount options, separated by commas."),
-                            optional("format", FLAG, "Whether to format a blank device, once. Default: true.")),
+                            optional(
+                                    "format",
+                                    FLAG,
+                                    "Whether to format a blank device, once. Unless it is true, a plan that finds such a device is refused.")),
                     Trait.REPORTS_EFFECT,
                     Trait.DETACHED,
                     Trait.NOT_REHEARSED)
@@ -207,7 +206,8 @@ public record MountSetting(
         if (fstab.last().isPresent()) {
             String line = fstab.last().get();
             String found = effective(optionsOf(line));
-            String shown = found.replaceAll("((pass|secret|token|key)\\w*=|%)[^,]*", "$1(hidden)");
+            String shown = MountOptions.hideValues(
+                    found, seen.settings(MountSetting.class).stream().map(MountSetting::options));
             seen.setText(OPTIONS, shown, given -> effective(given).equals(found));
             if (isLocal()) {
                 MountOptions.warnIfReadOnly(seen, point(), found);
@@ -231,7 +231,8 @@ public record MountSetting(
         Optional<MountDisk> disk = isLocal() && !ignoresDevice && !change.ignores(SettingKind.IN_EFFECT)
                 ? Optional.of(MountDisk.choose(change, point(), device.orElse("")))
                 : Optional.empty();
-        boolean formats = disk.filter(chosen -> chosen.check(change, type, obstacleToFormatting(change)))
+        boolean formats = disk.filter(
+                        chosen -> chosen.check(change, type, obstacleToFormatting(change), format.isPresent()))
                 .isPresent();
         if (!ignoresDevice) {
             checkPoint(change, mounted, disk);
@@ -386,7 +387,7 @@ public record MountSetting(
         if (before) {
             return Optional.of(" is blank although skep has formatted it before, so it may be the wrong disk");
         }
-        return format ? Optional.empty() : Optional.of(" is blank, and format is false");
+        return format.orElse(true) ? Optional.empty() : Optional.of(" is blank, and format is false");
     }
 
     private void checkPoint(SettingChange change, Optional<String> mounted, Optional<MountDisk> disk) {

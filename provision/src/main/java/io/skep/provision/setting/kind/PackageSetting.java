@@ -87,7 +87,8 @@ public record PackageSetting(
                 .findFirst();
     }
 
-    static String functions() {
+    /** Returns the shell functions that query and change packages. */
+    public static String functions() {
         return SettingScript.load(PackageSetting.class, "packages.sh")
                 + "set_package_environment() {\n" + PackageScript.ENVIRONMENT + "}\n"
                 + "define_apt() {\n" + AptScript.PREAMBLE + "}\n"

@@ -219,7 +219,9 @@ public record UnitSetting(
         }
         seen.set("masked", Values.bool(state.masked()));
         if (forms.stream().anyMatch(UnitSetting::hasContent)) {
-            file(seen.facts().hasSystemd()).observe(seen);
+            ClaimedFile file = file(seen.facts().hasSystemd());
+            file.observe(seen);
+            file.observeMode(seen, forms.getLast().bytes());
         }
         List<String> triggers = seen.facts().all("trigger", unit());
         if (forms.getLast().isOff()

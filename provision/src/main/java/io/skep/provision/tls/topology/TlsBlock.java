@@ -56,7 +56,10 @@ public final class TlsBlock implements BlockType {
                     .neededToPlan(),
             optional("servers", new Type.Text(), "Change this value to replace every engine's key and certificate.")
                     .neededToPlan(),
-            optional(CLIENTS, new Type.Text(), "Change this value to replace every client's key and certificate.")
+            optional(
+                            CLIENTS,
+                            new Type.Text(),
+                            "Change this value to replace every client's key and certificate, and the CA.")
                     .neededToPlan());
 
     private static final Schema SCHEMA = Schema.of(
@@ -76,7 +79,7 @@ public final class TlsBlock implements BlockType {
                     optional(
                                     CLIENTS,
                                     new Type.ListOf(new Type.Text(), false),
-                                    "The names of the client certificates to issue. Default: [\"admin\"].")
+                                    "The names of the client certificates to issue. Removing one replaces the CA. Default: [\"admin\"].")
                             .assumedIfUnknown(),
                     optional(
                                     CLIENTS_VALID,

@@ -5,10 +5,12 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.cluster.StoredUnlockKey;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.ClusterStep;
@@ -19,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Unlocks managers with the key that the user has supplied, when no unlocked manager is left to supply it. One step
+ * Unlocks managers with the key that the user has supplied, or else skep's copy, when no unlocked manager is left to supply it. One step
  * unlocks them all at once, because an engine answers the request only when its swarm has a quorum.
  *
  * @param address the address of the swarm
@@ -41,6 +43,7 @@ public record UnlockManagers(Address address) implements ClusterStep {
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         String key = Autolock.userKey(context)
+                .or(new StoredUnlockKey(context.dataDirectory())::read)
                 .orElseThrow(() -> new UserError(Autolock.KEY_VARIABLE + " is not set.", Autolock.UNLOCK_STEPS));
         LockedManagers locked = LockedManagers.read(context);
         List<String> failures = new ArrayList<>(locked.failures());
@@ -62,7 +65,10 @@ public record UnlockManagers(Address address) implements ClusterStep {
                 context.note(manager.label() + " has accepted the key");
             }
             return rejection.map(error -> manager.label() + ": the manager rejected the unlock key in "
-                    + Autolock.KEY_VARIABLE + " (" + error.engineMessage() + ")");
+                    + (Autolock.userKey(context).isPresent()
+                            ? Autolock.KEY_VARIABLE
+                            : ".skep/" + GeneratedKeys.UNLOCK_KEY)
+                    + " (" + error.engineMessage() + ")");
         } catch (RemoteException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -8,8 +8,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
@@ -25,15 +27,17 @@ public final class ForbidSwarmReplacement implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        // The old swarm does not respond and the plan initializes a new one. This is allowed, with a warning.
+        // The old swarm does not respond and the plan initializes a new one. That needs consent, unless the user has
+        // given up the manager.
         if (context.change(Cluster.ADDRESS) instanceof Change.Create create
                 && !create.resumed()
                 && context.observed(Cluster.ADDRESS) instanceof Observed.Unreachable) {
-            return List.of(ClusterWarnings.SWARM_RECREATED
+            Diagnostic hazard = ClusterWarnings.SWARM_RECREATED
                     .about(
                             Cluster.ADDRESS,
                             "No manager responds, and this plan replaces the host of the only manager. Secrets, configs and services that the topology cannot recreate are lost.")
-                    .withHint("To keep them, bring the manager back or restore a backup with `skep swarm restore`."));
+                    .withHint("To keep them, bring the manager back or restore a backup with `skep swarm restore`.");
+            return List.of(givesUpManager(context) ? hazard.withoutRefusal() : hazard);
         }
         if (!(context.change(Cluster.ADDRESS) instanceof Change.Replace replace)) {
             return findRejoiningOnlyManager(context).map(ForbidSwarmReplacement::cannotRejoinError).stream()
@@ -68,6 +72,14 @@ public final class ForbidSwarmReplacement implements PlanCheck {
     /**
      * Returns the description of the only manager if the topology or the command line would make it leave and rejoin.
      */
+    private static boolean givesUpManager(PlanContext context) {
+        return context.addresses(Kinds.NODE).stream()
+                .filter(node -> NodeOutputs.of(context.storedOutputs(node)).isManager())
+                .map(Address::host)
+                .anyMatch(host -> context.isReplacementRequested(host)
+                        || context.reachability(host) instanceof Reachability.Lost);
+    }
+
     private static Optional<String> findRejoiningOnlyManager(PlanContext context) {
         List<Address> managers = context.desiredAddresses(Kinds.NODE).stream()
                 .filter(node -> NodeSpec.desired(context, node).isManager()

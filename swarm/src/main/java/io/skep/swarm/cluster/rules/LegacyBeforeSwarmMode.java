@@ -73,18 +73,19 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
                     LegacySpec.of(context.spec(legacy).orElse(Entries.NONE)).tls();
             boolean engineHasTls = desiredEngine(context, legacy).tls() instanceof Entries;
             if (tls && !engineHasTls && context.change(legacy) instanceof Change.Create) {
-                diagnostics.add(
-                        ClusterWarnings.LEGACY_SWARM_WITHOUT_TLS
-                                .about(
-                                        List.of(legacy, legacy.engine()),
-                                        legacy
-                                                + context.location(legacy)
-                                                        .map(location -> " (" + location + ")")
-                                                        .orElse("")
-                                                + " joins a legacy swarm, but " + legacy.engine()
-                                                + " has no `tls` block.")
-                                .withHint(
-                                        "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep."));
+                Diagnostic hazard = ClusterWarnings.LEGACY_SWARM_WITHOUT_TLS
+                        .about(
+                                List.of(legacy, legacy.engine()),
+                                legacy
+                                        + context.location(legacy)
+                                                .map(location -> " (" + location + ")")
+                                                .orElse("")
+                                        + " joins a legacy swarm, but " + legacy.engine()
+                                        + " has no `tls` block.")
+                        .withHint(
+                                "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.");
+                // A member that the state has already is only repaired.
+                diagnostics.add(context.isStored(legacy) ? hazard.withoutRefusal() : hazard);
             }
         }
         return diagnostics;

@@ -80,12 +80,12 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                                 new Value.Secret(revealed.get(ImageSchema.ARGS), new Value.Source("", Entries.NONE)))
                         : revealed);
         BuildContext files = image.files(context.directory());
-        String digest = ImageSpec.shortDigest(files);
-        if (!List.of(digest, ImageSpec.withBuildKit(digest)).contains(image.contextDigest())) {
+        if (!ImageSpec.isFormOf(image.contextDigest(), ImageSpec.shortDigest(files))
+                && !ImageSpec.isFormOf(image.contextDigest(), ImageSpec.shortDigest(files.countingAll()))) {
             throw new UserError(
                     "the files in " + files.root() + " changed after the plan was created",
                     NextStep.manual(
-                            "If skep itself writes there, such as a saved plan, list that file in .dockerignore."));
+                            "If a command writes there, such as a log of skep's output, list that file in .dockerignore."));
         }
         // Derive the image's name and the outputs from the inputs.
         List<PreloadArchive> archives = image.archives(context.directory());

@@ -73,10 +73,14 @@ public final class ImageBlock implements BlockType {
                         "a sensitive argument is passed in the environment, so its name may have only letters, digits and underscores.");
             }
         }
+        SensitiveArguments.check(block);
         validateSecrets(block, spec.rawSecrets());
+        List<String> leftOut = LeftOutFiles.in(INPUTS.read(body).context(), block.files());
         List<Address> buildEngine =
                 spec.buildHost().map(Address::engine).stream().toList();
-        return List.of(block.toResource(body).dependingOn(buildEngine));
+        return List.of(
+                block.toResource(leftOut.isEmpty() ? body : body.with(ImageSchema.LEFT_OUT, Values.texts(leftOut)))
+                        .dependingOn(buildEngine));
     }
 
     private static void validateSecrets(EvaluatedBlock block, Value secrets) {

@@ -21,6 +21,7 @@ public final class ImageSchema {
     public static final String SIMULATED = "simulated";
     static final String CACHE_LIMIT = "cache_limit";
     static final String CONTEXT_DIGEST = "context_digest";
+    static final String LEFT_OUT = "left_out";
     static final String REPOSITORY = "repository";
 
     static final Schema BLOCK = Schema.of(
@@ -55,6 +56,10 @@ public final class ImageSchema {
     static final Schema RESOURCE = BLOCK.withAttributes(List.of(
             Attribute.optional(
                     CONTEXT_DIGEST, new Type.Text(), "The digest of the Dockerfile and the context's files."),
+            Attribute.optional(
+                    LEFT_OUT,
+                    new Type.ListOf(new Type.Text(), true),
+                    "The files with variables or passphrases that the build does not get."),
             Attribute.optional(REPOSITORY, new Type.Text(), "The image's name without its tag."),
             Attribute.optional(SIMULATED, new Type.Bool(), "Whether a placeholder stands in for the build.")));
 

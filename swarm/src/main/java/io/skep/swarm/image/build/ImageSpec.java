@@ -45,6 +45,7 @@ record ImageSpec(
         MaybeKnown<Long> cacheLimit,
         PartlyKnown<List<String>> preload,
         String contextDigest,
+        List<String> leftOut,
         Optional<String> repository,
         boolean simulated,
         @Named("args") Value rawArgs,
@@ -87,7 +88,8 @@ record ImageSpec(
     }
 
     BuildContext files(Path directory) throws IOException {
-        return BuildContext.read(FileNames.resolve(directory, context.get()), dockerfile.get());
+        return BuildContext.read(FileNames.resolve(directory, context.get()), dockerfile.get())
+                .without(leftOut);
     }
 
     /** Returns the digest of a context as the spec holds it. */
@@ -106,6 +108,11 @@ record ImageSpec(
      */
     static String withBuildKit(String digest) {
         return Sha256.hex("buildkit " + digest).substring(0, digest.length());
+    }
+
+    /** Returns whether a spec's digest stands for a context's, with or without BuildKit. */
+    static boolean isFormOf(String pinned, String digest) {
+        return pinned.equals(digest) || pinned.equals(withBuildKit(digest));
     }
 
     /** Describes what makes BuildKit necessary, if anything does. */

@@ -14,6 +14,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
@@ -191,16 +192,13 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .orElseGet(() -> ImageSpec.repository(context.ownership(), desired.address()));
         Entries pinned = Entries.NONE.with(ImageSchema.REPOSITORY, Values.text(repository));
         try {
-            PinnedContext source =
-                    PinnedContext.read(context, ImageSpec.of(desired.spec()), ImageOutputs.of(target.outputs()));
-            pinned = pinned.with(ImageSchema.CONTEXT_DIGEST, Values.text(source.digest()));
+            pinned = pinned.overlaidWith(PinnedContext.read(context, desired.spec(), target));
             ImageSpec spec = ImageSpec.of(desired.spec().overlaidWith(pinned));
             expectedPlatform(context, spec, built)
                     .ifPresent(platform -> NodeImagesType.PlannedPlatforms.of(context)
                             .byImage()
                             .put(desired.address(), platform));
             List<Diagnostic> diagnostics = new ArrayList<>();
-            source.warning(desired.address(), subject).ifPresent(diagnostics::add);
             diagnostics.addAll(missingArchives(context, desired, subject));
             missingBuildKit(context, spec, built, subject).ifPresent(diagnostics::add);
             return new PinnedSpec(pinned, diagnostics);
@@ -255,11 +253,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         return ImageSpec.of(image.spec()).preload().known().stream()
                 .map(file -> FileNames.resolve(context.directory(), file))
                 .filter(file -> !Files.isRegularFile(file))
-                .map(
-                        file -> ServiceWarnings.BUILD_PRELOAD_MISSING
-                                .about(image.address(), subject + " preloads " + file + ", which is not a file.")
-                                .withHint(
-                                        "Correct \"preload\". If an archive block builds the file, refer to it as archive.NAME.file."))
+                .map(file -> ServiceWarnings.BUILD_PRELOAD_MISSING
+                        .about(image.address(), subject + " preloads " + file + ", which is not a file.")
+                        .withHint(
+                                "Correct \"preload\". If an archive block builds the file, refer to it as archive.NAME.file.")
+                        .with(Trigger.ANY_CHANGE))
                 .toList();
     }
 
@@ -408,62 +406,5 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
         return Map.of("BuildImage", BuildImage.class, "RemoveImage", RemoveImage.class);
-    }
-
-    /**
-     * The digest under which a plan builds an image's context.
-     *
-     * @param repositories the context's version control directories, if it has changed
-     */
-    record PinnedContext(String digest, List<String> repositories) {
-        /**
-         * Reads the context.
-         *
-         * @param built the outputs in the state
-         */
-        static PinnedContext read(ReadContext context, ImageSpec spec, ImageOutputs built)
-                throws IOException, InterruptedException {
-            BuildContext files = spec.files(context.directory());
-            String digest =
-                    ImageSpec.shorten(files.digest(context.dataDirectory().resolve("build-digests")));
-            // A context that needs BuildKit gets a distinct digest. The plain digest stays only if the context
-            // is unchanged and the existing image did not come from the legacy builder, which ignored
-            // BuildKit's features.
-            if (files.buildKitFeature(ImageSpec.keys(spec.rawArgs())).isPresent()
-                    && (!digest.equals(built.contextDigest()) || hasLegacyBuild(context, built))) {
-                digest = ImageSpec.withBuildKit(digest);
-            }
-            return new PinnedContext(
-                    digest, digest.equals(built.contextDigest()) ? List.of() : files.versionControlDirectories());
-        }
-
-        Optional<Diagnostic> warning(Address image, String subject) {
-            return repositories.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(ServiceWarnings.GIT_IN_BUILD_CONTEXT
-                            .about(
-                                    image,
-                                    "The context of " + subject + " includes " + String.join(", ", repositories)
-                                            + ", so even `git status` causes a build and a rollout.")
-                            .withHint("Unless the build reads it, list it in .dockerignore."));
-        }
-
-        /**
-         * Returns whether an engine reports that the legacy builder built the image. An unreachable
-         * engine is skipped, and the next plan queries it again.
-         */
-        private static boolean hasLegacyBuild(ReadContext context, ImageOutputs built) throws InterruptedException {
-            for (EngineLocation location : ImageSearch.locations(context, built)) {
-                try {
-                    if (new EngineImages(location.reader(context))
-                            .isLegacyBuild(built.name().orElseThrow())) {
-                        return true;
-                    }
-                } catch (RemoteException e) {
-                    context.progress("cannot tell how " + location.label() + " got its image: " + ErrorText.of(e));
-                }
-            }
-            return false;
-        }
     }
 }

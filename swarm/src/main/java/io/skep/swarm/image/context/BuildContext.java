@@ -26,14 +26,21 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * The files that a build can see. The digest and the packed archive come from one listing, so that a plan notices a
- * change to exactly the files that reach the builder.
+ * change to the files that reach the builder. {@link SkepFiles} are in neither.
  *
  * @param overridesIgnoreFile whether the Dockerfile has an ignore file of its own
- * @param paths the included files, links and directories, relative to the root and sorted
+ * @param paths the included files, links and directories, relative to the root and sorted. Saved plans and states are still among
+ *     them, because only their content tells them apart.
+ * @param uncounted the version control directories, which the digest leaves out because they change although the source does not
  * @param stamp a hash of their names, inodes, sizes and times; empty if one is so new that it could change again without a trace
  */
 public record BuildContext(
-        Path root, Path dockerfile, boolean overridesIgnoreFile, List<Path> paths, Optional<String> stamp) {
+        Path root,
+        Path dockerfile,
+        boolean overridesIgnoreFile,
+        List<Path> paths,
+        List<Path> uncounted,
+        Optional<String> stamp) {
     /** The name of the Dockerfile in a packed context. */
     public static final String PACKED_DOCKERFILE = "Dockerfile";
 
@@ -41,9 +48,6 @@ public record BuildContext(
     public static final String PACKED_DIRECTORY = "context";
 
     private static final String IGNORE_FILE = ".dockerignore";
-
-    /** Holds the state and private keys, and changes with every apply. It is never part of a context. */
-    private static final String DATA_DIRECTORY = ".skep";
 
     private static final Set<String> VERSION_CONTROL = Set.of(".git", ".hg", ".svn", ".jj", ".bzr");
     private static final int FILE_MODE = 0644;
@@ -64,18 +68,63 @@ public record BuildContext(
         if (!Files.isRegularFile(file)) {
             throw new IOException("the Dockerfile " + file + " does not exist");
         }
-        Path ownIgnoreFile = FileNames.resolve(root, dockerfile + IGNORE_FILE).normalize();
-        Path ignoreFile = Files.exists(ownIgnoreFile) ? ownIgnoreFile : root.resolve(IGNORE_FILE);
         try {
-            String patterns =
-                    Files.exists(ignoreFile) ? new String(Files.readAllBytes(ignoreFile), StandardCharsets.UTF_8) : "";
-            Walk walk = new Walk(DockerIgnore.parse(ignoreFile.toString(), patterns));
+            Walk walk = new Walk(ignoreRules(root, dockerfile));
             walk.stamp(file.toString(), statusOf(file.toRealPath()));
             walk.add(root, Path.of(""), "");
-            return new BuildContext(root, file, Files.exists(ownIgnoreFile), List.copyOf(walk.paths), walk.stamp());
+            return new BuildContext(
+                    root,
+                    file,
+                    Files.exists(ownIgnoreFile(root, dockerfile)),
+                    List.copyOf(walk.paths),
+                    List.copyOf(walk.uncounted),
+                    walk.stamp());
         } catch (AccessDeniedException e) {
             throw unreadable(e);
         }
+    }
+
+    /** Returns whether the ignore file excludes each of some paths, without listing the context. */
+    public static boolean ignoresAll(Path root, String dockerfile, List<Path> paths) throws IOException {
+        return paths.stream().map(FileNames::textOf).allMatch(ignoreRules(root, dockerfile)::excludes);
+    }
+
+    private static Path ownIgnoreFile(Path root, String dockerfile) {
+        return FileNames.resolve(root, dockerfile + IGNORE_FILE).normalize();
+    }
+
+    private static DockerIgnore ignoreRules(Path root, String dockerfile) throws IOException {
+        Path own = ownIgnoreFile(root, dockerfile);
+        Path file = Files.exists(own) ? own : root.resolve(IGNORE_FILE);
+        return DockerIgnore.parse(
+                file.toString(),
+                Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "");
+    }
+
+    /** Returns whether a path, relative to the root, is included. */
+    public boolean has(String path) {
+        return paths.contains(FileNames.resolve(Path.of(""), path));
+    }
+
+    /** Returns the context without some files, which are given relative to the root. */
+    public BuildContext without(List<String> files) {
+        if (files.isEmpty()) {
+            return this;
+        }
+        List<Path> rest = new ArrayList<>(paths);
+        files.forEach(file -> rest.remove(FileNames.resolve(Path.of(""), file)));
+        return new BuildContext(
+                root,
+                dockerfile,
+                overridesIgnoreFile,
+                List.copyOf(rest),
+                uncounted,
+                stamp.map(all -> Sha256.hex(all + files)));
+    }
+
+    /** Returns the context with a digest that covers its version control directories too. */
+    public BuildContext countingAll() {
+        return new BuildContext(root, dockerfile, overridesIgnoreFile, paths, List.of(), stamp);
     }
 
     private static IOException unreadable(AccessDeniedException cause) {
@@ -98,6 +147,7 @@ public record BuildContext(
 
         private final DockerIgnore ignore;
         private final List<Path> paths = new ArrayList<>();
+        private final List<Path> uncounted = new ArrayList<>();
         private final StringBuilder stamps = new StringBuilder();
         private boolean settled = true;
 
@@ -120,8 +170,7 @@ public record BuildContext(
             for (Child child : children) {
                 Map<String, Object> status = statusOf(child.file());
                 int type = (Integer) Objects.requireNonNull(status.get("mode")) & TYPE_BITS;
-                if ((type != DIRECTORY && type != FILE && type != LINK)
-                        || child.text().equals(DATA_DIRECTORY)) {
+                if ((type != DIRECTORY && type != FILE && type != LINK) || SkepFiles.isName(child.text())) {
                     continue;
                 }
                 String text = prefix + child.text();
@@ -129,6 +178,9 @@ public record BuildContext(
                 if (included) {
                     paths.add(relative.resolve(child.name()));
                     stamp(prefix + child.bytes(), status);
+                    if (VERSION_CONTROL.contains(child.text()) && !ignore.hasException(text)) {
+                        uncounted.add(paths.getLast());
+                    }
                 }
                 if (type == DIRECTORY && (included || ignore.mayIncludeInside(text))) {
                     add(child.file(), relative.resolve(child.name()), text + "/");
@@ -169,7 +221,7 @@ public record BuildContext(
         if (stamp.isEmpty()) {
             return digest();
         }
-        Path memo = memoDirectory.resolve(Sha256.hex(root + "\0" + dockerfile));
+        Path memo = memoDirectory.resolve(Sha256.hex(root + "\0" + dockerfile + "\0" + uncounted));
         String remembered = Files.isReadable(memo) ? Files.readString(memo, StandardCharsets.ISO_8859_1) : "";
         if (remembered.matches(stamp.get() + " \\p{XDigit}{64}")) {
             return remembered.substring(stamp.get().length() + 1);
@@ -182,15 +234,6 @@ public record BuildContext(
             // A plan works in a directory that it cannot write to. The next one reads the files again.
         }
         return digest;
-    }
-
-    /** Returns the included directories of version control systems, which change although the source does not. */
-    public List<String> versionControlDirectories() {
-        return paths.stream()
-                .filter(path -> VERSION_CONTROL.contains(path.getFileName().toString()))
-                .filter(path -> Files.isDirectory(root.resolve(path), LinkOption.NOFOLLOW_LINKS))
-                .map(FileNames::textOf)
-                .toList();
     }
 
     /** Returns the paths that are not valid UTF-8, which BuildKit rejects. */
@@ -217,6 +260,9 @@ public record BuildContext(
             StringBuilder listing = new StringBuilder(digestOf(dockerfile));
             for (Path path : paths) {
                 Path file = root.resolve(path);
+                if (uncounted.stream().anyMatch(path::startsWith) || SkepFiles.isStored(file)) {
+                    continue;
+                }
                 BasicFileAttributes attributes = attributesOf(file);
                 listing.append('\0').append(FileNames.bytesOf(path)).append('\0');
                 if (attributes.isSymbolicLink()) {
@@ -266,7 +312,7 @@ public record BuildContext(
             for (Path path : paths) {
                 String name = FileNames.bytesOf(path);
                 // The builder would apply the overridden file a second time.
-                if (!(overridesIgnoreFile && name.equals(IGNORE_FILE))) {
+                if (!(overridesIgnoreFile && name.equals(IGNORE_FILE)) && !SkepFiles.isStored(root.resolve(path))) {
                     add(tar, PACKED_DIRECTORY + "/" + name, root.resolve(path));
                 }
             }

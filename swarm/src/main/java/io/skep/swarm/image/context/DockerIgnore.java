@@ -61,6 +61,13 @@ record DockerIgnore(List<Rule> rules) {
         return false;
     }
 
+    /** Returns whether an exception names a path, which shows that the build needs it. */
+    boolean hasException(String path) {
+        return rules.stream()
+                .anyMatch(rule ->
+                        rule.isException() && rule.pattern().matcher(path).matches());
+    }
+
     /** Returns whether an exception may include something inside an excluded directory. */
     boolean mayIncludeInside(String directory) {
         return rules.stream().anyMatch(rule -> rule.isException() && rule.mayMatchInside(directory));

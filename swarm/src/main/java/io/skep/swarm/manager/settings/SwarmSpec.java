@@ -60,7 +60,10 @@ public record SwarmSpec(
 
     public record Log(MaybeKnown<String> driver) {}
 
+    public static final String RESTRICT_PORTS = "restrict_ports";
+    public static final String ADMIT = "admit";
     public static final String LOG_BLOCK = "log";
+    public static final String ENCRYPT_DATA_PATH = "encrypt_data_path";
 
     private static final Type TEXT = new Type.Text();
 
@@ -105,7 +108,22 @@ public record SwarmSpec(
                             .replacing(),
                     optional("data_path_port", new Type.Number(/* whole= */ true), "The UDP port of overlay traffic.")
                             .replacing(),
+                    optional(
+                                    ENCRYPT_DATA_PATH,
+                                    new Type.Bool(),
+                                    "Whether WireGuard encrypts all overlay traffic. Default: yes, from the first new node or overlay on, if a node has a public address.")
+                            .neededToPlan(),
                     optional("labels", new Type.MapOf(TEXT, /* shared= */ true), "Labels of the swarm."),
+                    optional(
+                                    RESTRICT_PORTS,
+                                    new Type.Bool(),
+                                    "Whether the swarm's ports admit only its members on hosts with a public address. Default: true.")
+                            .neededToPlan(),
+                    optional(
+                                    ADMIT,
+                                    new Type.ListOf(TEXT, /* ordered= */ false),
+                                    "The IP addresses of machines that may join the swarm by hand.")
+                            .neededToPlan(),
                     optional(
                                     Rotation.AFTER_JOIN,
                                     new Type.Bool(),

@@ -146,9 +146,10 @@ public final class UnmanagedNetworkUsers implements PlanCheck {
     private static Diagnostic hazard(PlanContext context, Address network, Users others) {
         String detail = "This plan removes " + network + ", which is also used by " + others.describe()
                 + ". The apply fails at the removal.";
-        return ClusterWarnings.NETWORK_IN_USE
+        Diagnostic warning = ClusterWarnings.NETWORK_IN_USE
                 .about(network, detail)
                 .withHint(advice(presentName(context, network), others, Optional.empty()));
+        return context.isLeftOver(network) ? warning.withoutRefusal() : warning;
     }
 
     private static String presentName(PlanContext context, Address network) {

@@ -6,13 +6,17 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A replicated service that has running tasks on nodes that are about to be drained. */
 record DisplacedService(ReplicaStatus status, SwarmService service) {
@@ -54,6 +58,26 @@ record DisplacedService(ReplicaStatus status, SwarmService service) {
         }
         return Optional.of("service " + status.name() + " needs " + Wording.count(status.replicas(), "task")
                 + ", but the other nodes can run at most " + capacity + placement.describe());
+    }
+
+    /** Returns whether a constraint keeps the service on the node that has its data. */
+    boolean staysWithData() {
+        return staysWithData(service);
+    }
+
+    /** Returns the IDs of the services that stay with their data. */
+    static Set<String> stayingWithData(EngineReader manager) throws RemoteException, InterruptedException {
+        return SwarmService.list(manager).stream()
+                .filter(DisplacedService::staysWithData)
+                .map(SwarmService::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean staysWithData(SwarmService service) {
+        return service.template().constraints().stream()
+                .anyMatch(constraint -> LocalVolumeSpec.isGateConstraint(constraint)
+                        || (constraint.contains(NodeDocument.HOST_LABEL + "==")
+                                && !LocalVolumes.of(service).isEmpty()));
     }
 
     /** Returns why draining these nodes would permanently stop tasks of the service, or empty if it would not. */

@@ -24,11 +24,12 @@ import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Drains a node at the user's request and waits until its tasks have ended and run elsewhere. If a service's tasks cannot be scheduled
- * on another node, the step restores the node's availability and fails, unless the user passed {@code -force}. The
+ * on another node, the step restores the node's availability and fails, unless the user passed {@code -force}. A service that stays with its data waits for a restart. The
  * drain is stored in the node's outputs, so that a plan can explain why the node is drained.
  *
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.manager.settings.UpgradePolicy}
@@ -87,7 +88,11 @@ public record DrainManually(
                 WORKLOAD_DISRUPTED, loss + ". Run `docker service update --force` to start them again"));
         DrainReason reason = onUnschedulable.equals(ACCEPTED) ? DrainReason.FORCED : DrainReason.DRAIN;
         List<ReplicaStatus> unschedulable = new TaskEvacuation(address, surge, reason).evacuate(context, id, snapshot);
-        if (!unschedulable.isEmpty() && onUnschedulable.equals(REFUSED)) {
+        Set<String> waiting = command.equals(RESTART) && !unschedulable.isEmpty()
+                ? Managers.execute(context, DisplacedService::stayingWithData)
+                : Set.of();
+        if (!unschedulable.stream().allMatch(service -> waiting.contains(service.id()))
+                && onUnschedulable.equals(REFUSED)) {
             TaskEvacuation.setAvailability(context, id, snapshot.availability());
             throw new ConvergenceException(
                     address.label()

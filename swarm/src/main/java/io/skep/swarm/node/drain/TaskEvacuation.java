@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -98,11 +99,14 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
     }
 
     private Surge neededSurge(ApplyContext context, String nodeId) throws RemoteException, InterruptedException {
+        List<ReplicaStatus> lacking = Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
+                .filter(service -> lacksExtraTasks(service, nodeId))
+                .toList();
+        // An extra task of a service that stays with its data could run nowhere else.
+        Set<String> tied = lacking.isEmpty() ? Set.of() : Managers.execute(context, DisplacedService::stayingWithData);
         return new Surge(
                 nodeId,
-                Managers.execute(context, manager -> ReplicaStatus.of(manager, context)).stream()
-                        .filter(service -> lacksExtraTasks(service, nodeId))
-                        .toList());
+                lacking.stream().filter(service -> !tied.contains(service.id())).toList());
     }
 
     private boolean lacksExtraTasks(ReplicaStatus service, String nodeId) {

@@ -35,8 +35,9 @@ public record TaskSurvey(SwarmSurvey swarm, List<ReplicaStatus> replicated) {
      * Returns why services would lose tasks if some nodes were drained together, as clauses.
      *
      * @param returningIds the drained nodes that accept tasks again by then
+     * @param lasting false if the nodes return in the same run, for which a service that stays with its data waits
      */
-    public List<String> shortfalls(Collection<String> drainedIds, Collection<String> returningIds) {
+    public List<String> shortfalls(Collection<String> drainedIds, Collection<String> returningIds, boolean lasting) {
         List<NodeView> remaining = swarm.nodes().stream()
                 .filter(node -> !drainedIds.contains(node.id()))
                 .map(node -> returningIds.contains(node.id()) ? activated(node) : node)
@@ -45,7 +46,11 @@ public record TaskSurvey(SwarmSurvey swarm, List<ReplicaStatus> replicated) {
             return List.of(DrainManually.NO_OTHER_NODE);
         }
         return DisplacedService.among(swarm.services(), replicated, drainedIds).stream()
-                .flatMap(service -> service.refusalReason(remaining).or(() -> service.lossReason(drainedIds)).stream())
+                .flatMap(service -> service
+                        .refusalReason(remaining)
+                        .filter(_ -> lasting || !service.staysWithData())
+                        .or(() -> service.lossReason(drainedIds))
+                        .stream())
                 .toList();
     }
 

@@ -63,20 +63,27 @@ public final class ForeignSwarm {
         if (owner.equals(Optional.of(context.ownership().topology()))) {
             return WITHOUT_ITS_STATE;
         }
+        if (owner.isPresent()) {
+            return joinOwner(owner.get());
+        }
         List<NextStep> steps = new ArrayList<>();
-        steps.add(NextStep.manual(owner.map(ForeignSwarm::joinOwner).orElse(FIND_OWNER)));
+        steps.add(NextStep.manual(FIND_OWNER));
         steps.addAll(SwarmDirectory.stepsToLeave(context, node, membership));
         return steps;
     }
 
     /**
      * A topology's default name is that of its directory, so even a swarm with another name may belong to a copy of
-     * this topology.
+     * this topology. No step is a command that ends the swarm, because someone would paste it.
      */
-    private static String joinOwner(String owner) {
-        return "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
-                + owner + "\": " + ADD_STACK + " If this directory is a copy of that topology, " + SHARE_STATE
-                + " Continue only if that topology's state is lost, or to give up its swarm.";
+    private static List<NextStep> joinOwner(String owner) {
+        return List.of(
+                NextStep.manual("If this directory is a copy of the topology \"" + owner + "\", " + SHARE_STATE),
+                NextStep.manual(
+                        "A swarm belongs to one topology. To run another application on these servers, add its stack to the topology \""
+                                + owner + "\": " + ADD_STACK),
+                NextStep.manual("If that topology's state is lost, rebuild it with `skep recover` in its directory."),
+                NextStep.manual("To give the swarm up instead, run `skep destroy` with its state."));
     }
 
     /**

@@ -35,8 +35,8 @@ final class ManagerShutdowns {
                                 Cluster.ADDRESS,
                                 "The swarm has autolock, and " + Autolock.KEY_VARIABLE
                                         + " is not set. Without that key, the swarm cannot start again.")
-                        .withHint("First store the output of `docker swarm unlock-key -q` on "
-                                + stopped.getFirst().label() + "."))
+                        .withHint("Store the output of `docker swarm unlock-key -q` on "
+                                + stopped.getFirst().label() + ", and set " + Autolock.KEY_VARIABLE + " to it."))
                 : Optional.empty();
     }
 

@@ -45,7 +45,8 @@ final class UnbearableDrains {
                 || turns.stream()
                         .map(Turn::node)
                         .gather(Gatherers.windowFixed(batch))
-                        .allMatch(nodes -> shortfalls(nodes).isEmpty());
+                        .allMatch(
+                                nodes -> shortfalls(nodes, /* lasting= */ false).isEmpty());
     }
 
     private Optional<Diagnostic> checkLasting(List<Address> nodes) {
@@ -61,8 +62,8 @@ final class UnbearableDrains {
                 .flatMap(reason -> refusal(nodes, List.of(reason), anyway))
                 .or(() -> refusal(
                         nodes,
-                        shortfalls(nodes),
-                        "Make room for the tasks on other nodes first. A volume moves when you change its `host`.\n"
+                        shortfalls(nodes, /* lasting= */ true),
+                        "Make room for the tasks on other nodes first. A volume moves when you change its `host`, or that of its service.\n"
                                 + anyway));
     }
 
@@ -71,12 +72,13 @@ final class UnbearableDrains {
                 ? Optional.empty()
                 : refusal(
                         List.of(node),
-                        shortfalls(List.of(node)),
+                        shortfalls(List.of(node), /* lasting= */ false),
                         "To accept that those tasks are down until the host is back, run the command again with -force.");
     }
 
-    private List<String> shortfalls(List<Address> nodes) {
-        return survey.orElseThrow().shortfalls(ids(nodes), ids(context.effects().subjects(Effect.ActivatesNode.class)));
+    private List<String> shortfalls(List<Address> nodes, boolean lasting) {
+        return survey.orElseThrow()
+                .shortfalls(ids(nodes), ids(context.effects().subjects(Effect.ActivatesNode.class)), lasting);
     }
 
     /** A drain costs no vote. But a manager is drained for work on it, which the quorum could not bear. */

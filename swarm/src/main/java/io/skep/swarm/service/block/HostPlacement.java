@@ -35,7 +35,12 @@ import java.util.stream.Collectors;
  * <p>The label of several hosts is named after them, and not after the service. So another list is an update of the
  * service, which is ordered, awaited and rolled back like any other, and leaves the tasks on the remaining hosts alone.
  */
-record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
+public record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
+
+    /** Gives a service the host that has its data. If the labels of that node are opaque, the plan's checks guard the data instead. */
+    public static void pin(SortedMap<Address, Resource> resources, Address service, Address host) {
+        new HostPlacement(resources, new Diagnostics()).place(service, Values.text(host.toString()));
+    }
 
     void place(Address address, Value references) {
         Resource service = Objects.requireNonNull(resources.get(address));
@@ -67,7 +72,10 @@ record HostPlacement(SortedMap<Address, Resource> resources, Diagnostics diagnos
             dependencies.add(node.address());
         }
         List<Value> constraints = new ArrayList<>(Values.itemsOf(service.spec(), "constraints"));
-        constraints.add(Values.text("node.labels." + key + "==" + value));
+        Value constraint = Values.text("node.labels." + key + "==" + value);
+        if (!constraints.contains(constraint)) {
+            constraints.add(constraint);
+        }
         Entries spec = service.spec().with("constraints", new Value.Items(constraints));
         resources.put(service.address(), service.withSpec(spec).withDependencies(dependencies));
     }

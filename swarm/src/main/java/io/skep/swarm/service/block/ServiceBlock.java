@@ -16,6 +16,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.ServiceType;
+import io.skep.swarm.service.placement.DisposableData;
 import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class ServiceBlock implements BlockType {
     static final String PUBLIC_PORTS = "public_ports";
 
     private static final Schema SCHEMA = ServiceSchema.SCHEMA.withAttributes(List.of(
+            DisposableData.ATTRIBUTE,
             Attribute.optional(
                             Kinds.HOST,
                             new Type.Reference(Kinds.HOST),
@@ -143,6 +145,7 @@ public final class ServiceBlock implements BlockType {
                         ON_HOSTS, "Service has no host", "List a host, or remove \"on_hosts\" to allow every node.");
             }
         }
-        return service.resources(block);
+        EvaluatedBlock plain = block.withBody(block.body().with(DisposableData.ATTRIBUTE.name(), Value.NOTHING));
+        return DisposableData.mark(block, service.resources(plain), source -> source);
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.block;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
@@ -162,14 +163,18 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
             routes.qualify(name, network.get());
             return;
         }
-        diagnostics.add(ServiceWarnings.UPSTREAM_NAME_PUBLIC
+        Diagnostic warning = ServiceWarnings.UPSTREAM_NAME_PUBLIC
                 .about(
-                        client.address(),
+                        Stream.concat(Stream.of(client), reachable.stream())
+                                .map(Resource::address)
+                                .toList(),
                         "While " + ValuePrinter.quote(name) + " has no task, requests for " + purpose
                                 + " may go to the owner of the public domain tasks." + name + ".")
                 .withHint("Give the service" + (routes.configs().isEmpty() ? "" : ", or its network,")
                         + " a name with a dash or an underscore, such as " + ValuePrinter.quote(name + "-server")
-                        + "."));
+                        + ".");
+        // skep knows only of a proxy whose routes it writes that it asks for that name.
+        diagnostics.add(routes.configs().isEmpty() ? warning.withoutRefusal() : warning.with(Trigger.CREATION));
     }
 
     /** A service that the topology does not have can only be placed if the client has a single network. */

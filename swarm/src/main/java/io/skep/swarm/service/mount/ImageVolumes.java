@@ -5,6 +5,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.HclLiterals;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OwnerLabels;
@@ -12,51 +14,70 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The paths that an image declares with {@code VOLUME}, and at which a service has no mount. The engine gives
- * each task a new anonymous volume there, even below a mount, and that is neither moved nor backed up.
+ * What a plan knows about anonymous volumes. The engine gives each task a new one for each {@code VOLUME} of its image at which
+ * the service has no mount, even below a mount.
  *
- * @param uncovered such paths of the services with declared volumes, as a plan configures them
- * @param written the anonymous volumes to which running tasks have written
+ * @param belowMounts such paths below a writable mount, as a plan configures the services. That mount gets none of their files.
  */
-public record ImageVolumes(Map<Address, List<String>> uncovered, List<TaskFiles> written) {
+public record ImageVolumes(Map<Address, List<String>> belowMounts, TaskFiles.Search tasks) {
     /** The anonymous volumes with files that a command has found. */
-    public record BeforeCommand(List<TaskFiles> written) {}
+    public record BeforeCommand(TaskFiles.Search tasks) {}
 
     /** Returns the anonymous volumes with files that a plan or a command has found. */
     public static List<TaskFiles> writtenBefore(PlanContext context) {
+        return search(context).map(TaskFiles.Search::written).orElse(List.of());
+    }
+
+    /** Returns the hosts on which it has failed to look for them. */
+    public static List<Address> unsearchedBefore(PlanContext context) {
+        return search(context).map(TaskFiles.Search::unsearched).orElse(List.of());
+    }
+
+    private static Optional<TaskFiles.Search> search(PlanContext context) {
         return context.survey(BeforeCommand.class)
-                .map(BeforeCommand::written)
-                .or(() -> context.survey(ImageVolumes.class).map(ImageVolumes::written))
-                .orElse(List.of());
+                .map(BeforeCommand::tasks)
+                .or(() -> context.survey(ImageVolumes.class).map(ImageVolumes::tasks));
     }
 
-    /** Returns the service's uncovered paths, or empty if this engine does not have the image. */
-    public static Optional<List<String>> read(EngineReader engine, ServiceSpec service)
+    /** Returns the {@code VOLUME} paths of an image, or empty if this engine lacks it. */
+    public static Optional<Collection<String>> read(EngineReader engine, ImageName image)
             throws RemoteException, InterruptedException {
-        return read(engine, service, new ImageName(service.image().known().orElse("")));
+        return image.isWellFormed() ? ImageView.find(engine, image).map(ImageView::volumes) : Optional.empty();
     }
 
-    /** Returns the paths that the service's mounts leave uncovered in an image, or empty if this engine lacks it. */
-    public static Optional<List<String>> read(EngineReader engine, ServiceSpec service, ImageName image)
-            throws RemoteException, InterruptedException {
-        List<String> targets = service.mounts().stream()
-                .map(mount -> clean(mount.target().known().orElse("")))
+    /** Returns the paths that are below a service's {@link #dataTargets}, and at which the topology gives it no mount. */
+    public static List<String> belowMounts(Entries service, Collection<String> paths) {
+        List<String> targets = ServiceSpec.of(service).mounts().stream()
+                .map(ImageVolumes::targetOf)
                 .toList();
-        if (!image.isWellFormed()) {
-            return Optional.empty();
-        }
-        return ImageView.find(engine, image)
-                .map(found -> found.volumes().stream()
-                        .map(ImageVolumes::clean)
-                        .filter(path -> !targets.contains(path))
-                        .sorted()
-                        .toList());
+        return paths.stream()
+                .map(ImageVolumes::clean)
+                .filter(path -> !targets.contains(path)
+                        || KeptVolumes.in(service).byPath().containsKey(path))
+                .filter(path -> dataTargets(service).stream().anyMatch(target -> path.startsWith(target + "/")))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns where the topology gives a service a volume or a bind mount to write to. */
+    public static List<String> dataTargets(Entries service) {
+        return ServiceSpec.of(service).mounts().stream()
+                .filter(mount -> !(mount.rawSource() instanceof Value.Nothing)
+                        && !mount.readOnly().is(true))
+                .map(ImageVolumes::targetOf)
+                .filter(target -> !KeptVolumes.in(service).byPath().containsKey(target))
+                .toList();
+    }
+
+    private static String targetOf(ServiceSpec.Mount mount) {
+        return clean(mount.target().known().orElse(""));
     }
 
     /** Returns a path in a container as the engine compares it. */
@@ -64,32 +85,25 @@ public record ImageVolumes(Map<Address, List<String>> uncovered, List<TaskFiles>
         return ("/" + path).replaceAll("/+", "/").replaceFirst("(.)/$", "$1");
     }
 
-    /** Returns the warning for an uncovered path. {@code description} names the service. */
-    public static Diagnostic warning(Address service, String description, ServiceSpec spec, String path) {
-        String stack = spec.labels().known().getOrDefault(OwnerLabels.STACK, "");
-        String howToKeep = stack.isEmpty()
-                ? "Give the mount of a declared volume target = " + HclLiterals.string(path) + "."
-                : "Add anonymous_volumes = { " + stackEntry(stack, ObjectNames.dockerName(service), path)
-                        + " = \"KEY\" } to the stack, and declare the volume " + stack + "_KEY.";
+    /** Returns the warning for one of {@link #belowMounts}. {@code description} names the service. */
+    public static Diagnostic warning(Address service, String description, Entries spec, String path) {
+        String stack = ServiceSpec.of(spec).labels().known().getOrDefault(OwnerLabels.STACK, "");
         return VolumeWarnings.IMAGE_VOLUME_NOT_MOUNTED
                 .about(
                         service,
                         "The image of " + description + " declares the VOLUME " + path
-                                + ", and no mount has that target."
-                                + " What a task writes there goes to an anonymous volume, which is not backed up or moved, and is lost with the task.")
-                .withHint(howToKeep + " " + howToGiveUp(stack, path)
-                        + " If a task has files there already, `skep status` gives the lines that keep them.");
+                                + ", so the mount above that path gets none of its files."
+                                + " They go to an anonymous volume, which is not backed up.")
+                .withHint("Mount a volume with the target " + HclLiterals.string(path) + ". "
+                        + howToGiveUp(stack, ObjectNames.dockerName(service), path));
     }
 
-    /** Returns the quoted key of a service's path in its stack's {@code anonymous_volumes}. */
-    public static String stackEntry(String stack, String service, String path) {
-        return HclLiterals.string(service.replaceFirst("^" + Pattern.quote(stack + "_"), "") + ":" + path);
-    }
-
-    public static String howToGiveUp(String stack, String path) {
-        return "If the files can be lost, "
+    /** Returns the sentence that tells how to give up the files at a path. {@code stack} is empty for a service block. */
+    public static String howToGiveUp(String stack, String service, String path) {
+        String entry = service.replaceFirst("^" + Pattern.quote(stack + "_"), "") + ":" + path;
+        return "If the files can be lost, add "
                 + (stack.isEmpty()
-                        ? "add only mount { target = " + HclLiterals.string(path) + " }."
-                        : "add only that entry, with the value \"\".");
+                        ? "mount { target = " + HclLiterals.string(path) + " } to the service."
+                        : "anonymous_volumes = { " + HclLiterals.string(entry) + " = \"\" } to the stack.");
     }
 }

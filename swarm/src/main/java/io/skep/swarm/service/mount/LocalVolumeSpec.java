@@ -26,8 +26,18 @@ import java.util.TreeMap;
  * that label, so no task can start without the data, whatever happens to skep.
  *
  * @param host the reference to the host that holds the data; empty only if the spec is that of a cluster volume
+ * @param implied whether the volume has no block, and is managed because a single task writes to it
+ * @param foundOn the host that has the data of an implied volume that skep takes over, if that is not {@code host}
  */
-public record LocalVolumeSpec(Optional<String> host, String name, Status status) {
+public record LocalVolumeSpec(
+        Optional<String> host, String name, Status status, boolean implied, Optional<String> foundOn) {
+
+    public static final String IMPLIED = "implied";
+
+    public static final String FOUND_ON = "found_on";
+
+    /** An attribute that replaces an implied volume, because {@code -lost} gives up the host with its data. */
+    public static final String GIVEN_UP = "given_up";
 
     public static final String STATUS = "status";
 
@@ -96,13 +106,15 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
         };
     }
 
-    /** Returns whether a change of a volume only starts its keeper, sets its owner or mode, or sets stranded copies aside. */
+    /** Returns whether a change of a volume only starts its keeper, adds or removes its block, sets its owner or mode, or sets stranded copies aside. */
     public static boolean goesUnnoticed(Change change) {
         return change instanceof Change.Update update
                 && !update.differences().isEmpty()
                 && update.differences().stream()
                         .map(Difference::path)
-                        .allMatch(List.of(KEEPER, STRANDED_COPY, VolumeAccess.OWNER, VolumeAccess.MODE)::contains);
+                        .allMatch(
+                                List.of(KEEPER, STRANDED_COPY, IMPLIED, VolumeAccess.OWNER, VolumeAccess.MODE)
+                                        ::contains);
     }
 
     public Address hostAddress() {
@@ -112,6 +124,11 @@ public record LocalVolumeSpec(Optional<String> host, String name, Status status)
     /** Returns the key of the node label that lets tasks mount a volume. */
     public static String gate(String name) {
         return GATE_PREFIX + name;
+    }
+
+    /** Returns whether a constraint is that of a volume. */
+    public static boolean isGateConstraint(String constraint) {
+        return constraint.startsWith("node.labels." + GATE_PREFIX);
     }
 
     public static boolean isGate(String label) {

@@ -20,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Answers {@code task-files.sh} as a simulated host. A simulated task writes nothing, so a test notes the files for it. */
 public final class SimulatedTaskFiles {
+    /** The search fails on a host that has this file. */
+    public static final String BROKEN_FILE = "/var/lib/docker/unsearchable";
+
     private SimulatedTaskFiles() {}
 
     /** Returns the path of the file with a {@link #note} for each anonymous volume to which a task has written. */
@@ -63,6 +66,8 @@ public final class SimulatedTaskFiles {
             Command command, Supplier<List<String>> runningTasks, Function<String, Optional<String>> files) {
         if (!command.line().equals(TaskFiles.READ.line())) {
             return Optional.empty();
+        } else if (files.apply(BROKEN_FILE).isPresent()) {
+            return Optional.of(new CommandResult(1, "", "find: Input/output error\n"));
         }
         String notes = runningTasks.get().stream()
                 .flatMap(task -> files.apply(notesFile(task)).stream())

@@ -11,7 +11,9 @@ import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader.ListedContainer;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.NodeEngine;
@@ -26,14 +28,12 @@ import tools.jackson.databind.JsonNode;
  * An anonymous volume to which a running task has written. The next task starts without these files.
  *
  * @param service the service's name in the swarm
- * @param stack the name of the service's stack, or an empty string
  * @param task the task's ID
  * @param volume the name that the engine has generated
  * @param path where the task sees the files
- * @param disposable whether the topology says that the files can be lost. The impact lists them, but nothing warns.
+ * @param disposable whether the topology says that the files can be lost. The impact lists them, but skep does not keep them.
  */
-public record TaskFiles(
-        String service, String stack, Address host, String task, String volume, String path, boolean disposable) {
+public record TaskFiles(String service, Address host, String task, String volume, String path, boolean disposable) {
     /** The label with which a stack's mount says that its files can be lost. */
     public static final String DISPOSABLE_LABEL = "io.skep.disposable";
 
@@ -71,22 +71,54 @@ public record TaskFiles(
                 .toList();
     }
 
-    /** Searches several hosts. A failure only warns, because the user may need the plan to repair that host. */
-    public static List<TaskFiles> search(ReadContext context, List<Address> hosts, int parallelism)
-            throws InterruptedException {
-        return FanOut.map(hosts, parallelism, host -> readOrWarn(context, host)).stream()
-                .flatMap(List::stream)
-                .toList();
+    /**
+     * What a search of several hosts has found.
+     *
+     * @param unsearched the hosts whose tasks are not known
+     */
+    public record Search(List<TaskFiles> written, List<Address> unsearched) {}
+
+    /** Searches several hosts. A failure ends nothing, because the user may need the plan to repair that host. */
+    public static Search search(ReadContext context, List<Address> hosts, int parallelism) throws InterruptedException {
+        List<Search> each = FanOut.map(hosts, parallelism, host -> search(context, host));
+        return new Search(
+                each.stream().flatMap(found -> found.written().stream()).toList(),
+                each.stream().flatMap(found -> found.unsearched().stream()).toList());
     }
 
-    private static List<TaskFiles> readOrWarn(ReadContext context, Address host) throws InterruptedException {
+    private static Search search(ReadContext context, Address host) throws InterruptedException {
         try {
-            return read(context, host);
+            return new Search(read(context, host), List.of());
         } catch (RemoteException e) {
             context.warnNow(
-                    CHECK_SKIPPED, "anonymous volumes were not looked for on " + host.label() + ": " + ErrorText.of(e));
-            return List.of();
+                    CHECK_SKIPPED,
+                    "the anonymous volumes on " + host.label() + " were not searched: " + ErrorText.of(e));
         }
+        try {
+            return new Search(assumeWritten(context, host), List.of());
+        } catch (RemoteException e) {
+            return new Search(List.of(), List.of(host));
+        }
+    }
+
+    /** Returns every anonymous volume of a host's tasks, because any of them may have files. */
+    private static List<TaskFiles> assumeWritten(ReadContext context, Address host)
+            throws RemoteException, InterruptedException {
+        return HostEngines.reader(context, host).containers(/* all= */ false).stream()
+                .filter(ListedContainer::isTask)
+                .flatMap(task -> task.mounts()
+                        .valueStream()
+                        .map(mount -> new TaskFiles(
+                                task.labels()
+                                        .path("com.docker.swarm.service.name")
+                                        .asString(""),
+                                host,
+                                task.labels().path("com.docker.swarm.task.id").asString(""),
+                                mount.path("Name").asString(""),
+                                ImageVolumes.clean(mount.path("Destination").asString("")),
+                                /* disposable= */ false)))
+                .filter(files -> KeptVolumes.isGeneratedName(files.volume()))
+                .toList();
     }
 
     /** Returns empty if the task mounts the volume by its name. */
@@ -107,7 +139,6 @@ public record TaskFiles(
                 && (stack.isEmpty() || mount.get().path("labels").has(DISPOSABLE_LABEL));
         return Optional.of(new TaskFiles(
                 answer.path("service").asString(""),
-                stack,
                 host,
                 answer.path("task").asString(""),
                 answer.path("volume").asString(""),
@@ -115,8 +146,15 @@ public record TaskFiles(
                 disposable));
     }
 
-    /** Returns whether a service mounts this very volume as a declared one, so that the files outlast the task. */
+    /** Returns whether a service mounts this very volume by its name, so that the files outlast the task. */
     public boolean isKeptBy(ServiceSpec spec) {
-        return LocalVolumeSpec.declaredIn(spec).contains(volume);
+        return LocalVolumeSpec.mountedBy(spec).contains(volume);
+    }
+
+    /** Returns whether the files are data of a service with these attributes, and not scratch. */
+    public boolean matterTo(Entries attributes) {
+        return !disposable
+                && KeptVolumes.hasSingleTask(ServiceSpec.of(attributes))
+                && !KeptVolumes.isGivenUp(attributes, path);
     }
 }

@@ -5,6 +5,8 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
@@ -35,6 +37,12 @@ import java.util.stream.Stream;
  *     a sensitive name or path
  */
 public record LocalVolumes(List<String> names) {
+    /** The service label that lists the sources of the mounts whose data can be lost, separated by spaces. */
+    public static final String DISPOSABLE_LABEL = "skep.disposable-volumes";
+
+    /** The service label that lists the volumes that were created by hand, and that keep their data on no node. */
+    public static final String REMOTE_LABEL = "skep.remote-volumes";
+
     private static final String SENSITIVE = "(sensitive value)";
 
     /** The values of the {@code local} driver's option {@code type} that mount a directory or a disk of the node. */
@@ -51,7 +59,61 @@ public record LocalVolumes(List<String> names) {
 
     /** Finds the local data in a service's attributes. */
     public static LocalVolumes of(ServiceSpec service) {
-        return of(service, source -> !service.constraints().contains(LocalVolumeSpec.constraint(source)));
+        return of(
+                service,
+                source -> !service.constraints().contains(LocalVolumeSpec.constraint(source))
+                        && !remote(service).contains(source));
+    }
+
+    /** Returns the writable mounts whose data is on the task's node, except the disposable ones. It includes declared volumes. */
+    public static List<ServiceSpec.Mount> writtenBy(ServiceSpec service) {
+        List<String> disposable = disposable(service);
+        return service.mounts().stream()
+                .filter(mount -> !mount.readOnly().is(true) && !(mount.rawSource() instanceof Value.Nothing))
+                .filter(mount -> !mount.volume().driver().isUnknown())
+                .filter(mount -> !disposable.contains(mount.source().known().orElse(SENSITIVE)))
+                .filter(mount -> isLocal(new TaskTemplate.Mount(
+                        mount.type(),
+                        mount.source().known().orElse(SENSITIVE),
+                        /* readOnly= */ false,
+                        mount.volume().driver().known().orElse(""),
+                        mount.volume().options().known().getOrDefault("type", ""))))
+                .toList();
+    }
+
+    /** Returns whether a service has at most one task. With several, each node has its own data anyway. */
+    public static boolean hasOneTask(ServiceSpec service) {
+        return !service.mode().isGlobal()
+                && !service.replicas().isUnknown()
+                && service.knownReplicas().orElse(1L) <= 1;
+    }
+
+    /** Returns the sources of the mounts whose data a service can do without. */
+    public static List<String> disposable(ServiceSpec service) {
+        return listed(service, DISPOSABLE_LABEL);
+    }
+
+    public static List<String> remote(ServiceSpec service) {
+        return listed(service, REMOTE_LABEL);
+    }
+
+    private static List<String> listed(ServiceSpec service, String label) {
+        return Optional.ofNullable(service.labels().known().get(label)).stream()
+                .flatMap(names -> Stream.of(names.split(" ", -1)))
+                .toList();
+    }
+
+    /** Returns a service's spec with more sources in one of the two labels. Labels that are opaque as a whole stay as they are. */
+    public static Entries listing(Entries service, String label, List<String> sources) {
+        Value labels = service.get("labels");
+        if (sources.isEmpty() || OpaqueValues.isUnknown(labels) || OpaqueValues.isSecret(labels)) {
+            return service;
+        }
+        String all = Stream.concat(listed(ServiceSpec.of(service), label).stream(), sources.stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" "));
+        return service.with("labels", Values.entriesOf(service, "labels").with(label, Values.text(all)));
     }
 
     /** Finds the local data that a service mounts before an update but not after it. This includes declared volumes. */
@@ -90,18 +152,31 @@ public record LocalVolumes(List<String> names) {
                 .toList());
     }
 
-    private static boolean isLocal(TaskTemplate.Mount mount) {
+    /** Returns whether each node has its own data for a mount. That includes a declared volume. */
+    public static boolean isLocal(TaskTemplate.Mount mount) {
         return !mount.source().isEmpty()
                 && switch (mount.type()) {
-                    case "volume" ->
-                        Set.of("", "local").contains(mount.driver())
-                                && LOCAL_FILE_SYSTEM.matcher(mount.fileSystem()).matches();
+                    case "volume" -> isOnNode(mount.driver(), mount.fileSystem());
                     case "bind" ->
                         !KERNEL_PATH.matcher(mount.source()).matches()
                                 && !(mount.readOnly()
                                         && SYSTEM_PATH.matcher(mount.source()).matches());
                     default -> false;
                 };
+    }
+
+    /** Returns whether a volume with this driver, and this option {@code type}, has its data on the node. */
+    public static boolean isOnNode(String driver, String fileSystem) {
+        return Set.of("", "local").contains(driver)
+                && LOCAL_FILE_SYSTEM.matcher(fileSystem).matches();
+    }
+
+    /** Returns whether one of {@link #names} has data that a service writes. Several tasks keep none in a directory of the system. */
+    public static boolean isWritten(ServiceSpec service, String name) {
+        return (hasOneTask(service) || !SYSTEM_PATH.matcher(name).matches())
+                && writtenBy(service).stream()
+                        .anyMatch(mount ->
+                                name.equals(SENSITIVE) || mount.source().is(name));
     }
 
     public boolean isEmpty() {
@@ -120,8 +195,9 @@ public record LocalVolumes(List<String> names) {
                         List.of(resources),
                         cause + " " + service + " uses " + this
                                 + ". A task that moves to another node starts without that data.")
-                .withHint("To keep the service on its node, apply constraints = [\"node.hostname==NAME\"] first."
-                        + " `skep ps` shows the name. If it is meant to move, copy the data first.");
+                .withHint(
+                        "Keep the service on the node that `skep ps` shows, with `host` or a constraint."
+                                + " If it is meant to move, copy the data first. If it can do without the data, list that in disposable_volumes.");
     }
 
     /** Returns a phrase for messages, such as {@code the local volume "data"}. */

@@ -75,7 +75,8 @@ public record TaskClaim(long nanoCpus, long memoryBytes, Set<String> hostPorts) 
         return !Collections.disjoint(hostPorts, other.hostPorts);
     }
 
-    boolean fitsBeside(TaskClaim held, NodeView node) {
+    /** Returns whether a node has the CPU and the memory for this claim, beside what its tasks hold. */
+    public boolean fitsBeside(TaskClaim held, NodeView node) {
         return timesBeside(held, node) > 0;
     }
 

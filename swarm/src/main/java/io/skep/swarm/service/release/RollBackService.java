@@ -9,7 +9,6 @@ import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.engineapi.document.KeptRelease;
@@ -20,6 +19,7 @@ import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,8 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param keptId the ID of the {@link KeptRelease}
  * @param spec the part of the service's spec in the state that says how to wait
  * @param changesImage whether the release has another image
+ * @param retained the {@link RetainedValues}, which do not go back
  */
-public record RollBackService(Address address, String keptId, Entries spec, boolean changesImage)
+public record RollBackService(Address address, String keptId, Entries spec, boolean changesImage, Entries retained)
         implements ObjectStep, Step.Interruptible {
 
     @Override
@@ -65,16 +66,18 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
         }
         SwarmService running = SwarmService.require(manager, dockerName());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, running);
-        return manager.updateSpec(
-                ApiPath.to("/services", running.id()),
-                ApiPath.to("/services", running.id(), "update"),
-                (current, _) -> {
-                    ObjectNode restored = new ServiceRollback(new SwarmService(current), kept).restoredSpec();
-                    scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), restored));
-                    return restored;
-                },
-                // Only another update clears the status of one that has failed.
-                current -> new SwarmService(current).hasFailedUpdate(),
-                RegistryAuth.NONE);
+        return new WriterUpdate(context, manager, running)
+                .send(
+                        (current, _) -> {
+                            ObjectNode restored = new ServiceRollback(
+                                            new SwarmService(current), kept, RetainedValues.of(retained))
+                                    .restoredSpec();
+                            scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), restored));
+                            return restored;
+                        },
+                        // Only another update clears the status of one that has failed.
+                        current -> new SwarmService(current).hasFailedUpdate(),
+                        RegistryAuth.NONE,
+                        /* keepsTasks= */ false);
     }
 }

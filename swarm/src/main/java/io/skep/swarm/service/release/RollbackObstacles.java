@@ -14,6 +14,7 @@ import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.SwarmContent;
+import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +65,7 @@ final class RollbackObstacles {
                 .filter(mount ->
                         mount.type().equals("volume") && !mount.source().isEmpty())
                 .map(TaskTemplate.Mount::source)
+                .filter(volume -> !KeptVolumes.isGeneratedName(volume))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

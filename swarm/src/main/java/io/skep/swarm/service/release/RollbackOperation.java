@@ -7,10 +7,10 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -19,11 +19,10 @@ import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.mount.Database;
+import io.skep.swarm.service.database.DatabaseRollback;
 import io.skep.swarm.service.release.ReleaseState.Member;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
 import io.skep.swarm.service.spec.ServiceSpec;
-import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +40,14 @@ import java.util.stream.Collectors;
  *
  * @param services the services that go back, or that Swarm has rolled back already
  * @param staying the services that stay as they are although they have the later release, each with the reason
+ * @param databases why each of those that are databases stays, by its name
  */
 public record RollbackOperation(
-        ReleaseState state, String keptId, Map<Member, ServiceRollback> services, SortedMap<String, Staying> staying) {
+        ReleaseState state,
+        String keptId,
+        Map<Member, ServiceRollback> services,
+        SortedMap<String, Staying> staying,
+        SortedMap<String, DatabaseRollback> databases) {
 
     /** The attributes that tell how to wait for a service. The others may be sensitive, and a fresh clone may lack their values. */
     private static final List<String> FOR_WAITING =
@@ -59,7 +63,9 @@ public record RollbackOperation(
         MIGRATION,
         /** The kept release did not have it. */
         NEW,
-        EXCLUDED
+        EXCLUDED,
+        /** Its files do not fit the kept release. */
+        DATABASE
     }
 
     /** Returns the stack or the service that the user names, by its name in the swarm or its address. */
@@ -119,6 +125,8 @@ public record RollbackOperation(
         Map<Member, ServiceRollback> services = new LinkedHashMap<>();
         SortedMap<String, Staying> staying = new TreeMap<>();
         SortedMap<String, String> obstacles = new TreeMap<>();
+        SortedMap<String, DatabaseRollback> databases = new TreeMap<>();
+        Map<ServiceRollback, List<String>> keptSettings = new LinkedHashMap<>();
         RollbackObstacles check = new RollbackObstacles(context, manager);
         for (Member member : state.services()) {
             SwarmService earlier = kept.remove(member.name());
@@ -133,7 +141,15 @@ public record RollbackOperation(
                 obstacles.put(member.name(), "it no longer exists");
             } else {
                 ServiceRollback rollback = new ServiceRollback(running.get(), earlier);
-                if (rollback.isNeeded() || member.isPending() || member.mark().rolledBack()) {
+                Optional<DatabaseRollback> database = DatabaseRollback.find(
+                        context, manager, running.get(), earlier, rollback.variablesWithTheirSecrets());
+                if (database.isPresent()) {
+                    staying.put(member.name(), Staying.DATABASE);
+                    databases.put(member.name(), database.get());
+                    keptSettings.put(rollback, database.get().variables());
+                } else if (rollback.isNeeded()
+                        || member.isPending()
+                        || member.mark().rolledBack()) {
                     services.put(member, rollback);
                     check.find(rollback).ifPresent(reason -> obstacles.put(member.name(), reason));
                 }
@@ -145,7 +161,9 @@ public record RollbackOperation(
         if (!obstacles.isEmpty()) {
             throw refusal(state, obstacles);
         }
-        return new RollbackOperation(state, release.id(), services, staying);
+        keptSettings.forEach((database, settings) -> services.replaceAll((_, client) -> new ServiceRollback(
+                client.running(), client.kept(), client.retained().plus(client, database, settings))));
+        return new RollbackOperation(state, release.id(), services, staying, databases);
     }
 
     private static Set<String> resolve(ReleaseState state, Set<String> keptNames, List<String> excludes) {
@@ -193,7 +211,7 @@ public record RollbackOperation(
             }
             sequences.add(steps);
         });
-        return ChosenSteps.ofEach(sequences).withWarnings(warnings());
+        return ChosenSteps.ofEach(sequences);
     }
 
     /** A service that Swarm has rolled back needs no new task, but still has the status of a failed update. */
@@ -206,37 +224,15 @@ public record RollbackOperation(
         Value replicas =
                 rollback.running().replicas().<Value>map(Values::number).orElse(Value.NOTHING);
         Entries spec = forWaiting(member.spec()).with("replicas", replicas);
-        Step restore = new RollBackService(member.address(), keptId, spec, rollback.changesImage());
+        Step restore = new RollBackService(
+                member.address(),
+                keptId,
+                spec,
+                rollback.changesImage(),
+                rollback.retained().toEntries());
         return ServiceSpec.of(spec).schedule().isPresent()
                 ? List.of(new AwaitScheduledRun(member.address(), spec), restore)
                 : List.of(restore);
-    }
-
-    private List<Diagnostic> warnings() {
-        List<Diagnostic> warnings = new ArrayList<>();
-        services.forEach((member, rollback) -> Database.ALL.forEach(
-                database -> earlierPassword(member, rollback, database).ifPresent(warnings::add)));
-        return warnings;
-    }
-
-    /** A database keeps its present passwords, so clients that go back to the earlier ones are locked out. */
-    private static Optional<Diagnostic> earlierPassword(Member member, ServiceRollback rollback, Database database) {
-        Set<String> goingBack = rollback.variablesWithTheirSecrets();
-        List<String> changed =
-                database.variablesWithFileForms().filter(goingBack::contains).toList();
-        if (changed.isEmpty()
-                || database.dataSourcesOf(ServiceSpec.of(member.spec())).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(ServiceWarnings.FIRST_START_VARIABLE
-                .about(
-                        member.address(),
-                        "The rollback gives " + member.name() + " its earlier " + String.join(", ", changed)
-                                + ", but " + database.name()
-                                + " keeps what it has now. If you have changed that in the database,"
-                                + " the services that go back with it will be locked out.")
-                .withHint("Change it back in the database first. For a password, use " + database.remedy()
-                        + ". To keep the new value, restore the earlier image in the topology, and apply instead."));
     }
 
     /** Returns the steps after which the next apply releases the topology's version again. */
@@ -251,7 +247,9 @@ public record RollbackOperation(
     private static Entries forWaiting(Entries stored) {
         Entries spec = Entries.NONE;
         for (String attribute : FOR_WAITING) {
-            Value value = stored.get(attribute);
+            Value value = stored.get(attribute) instanceof Entries block
+                    ? Parts.withoutKeys(block, key -> OpaqueValues.containsSecret(block.get(key)))
+                    : stored.get(attribute);
             spec = OpaqueValues.containsSecret(value) ? spec : spec.with(attribute, value);
         }
         return spec;

@@ -9,22 +9,19 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Holds the services of a stack that was rolled back at their earlier release, until a new version of one of them is released or the
- * user lifts the hold. The stack's other services can change meanwhile. Also warns of a rollback that gives newer data to an older image.
+ * user lifts the hold. The stack's other services can change meanwhile.
  */
 public final class RollbackRules implements OrderRule {
 
@@ -49,7 +46,7 @@ public final class RollbackRules implements OrderRule {
     /** A held service goes on using what the failed release was to remove, such as a network. */
     private static List<Address> heldWith(PlanContext context, Address service) {
         Set<Address> used = context.storedDependencies(service);
-        Stream<Address> leaving = Stream.of(Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG)
+        Stream<Address> leaving = Stream.of(Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG, Kinds.VOLUME)
                 .flatMap(kind -> context.addresses(kind).stream())
                 .filter(object -> used.contains(object.withoutDeposedSuffix())
                         && context.change(object) instanceof Change.Delete);
@@ -95,7 +92,12 @@ public final class RollbackRules implements OrderRule {
     }
 
     private static boolean hasNewVersion(PlanContext context, Address service) {
-        boolean isEdited = PlannedRelease.changesTasks(context.edits(service));
+        // The rollback itself may have begun to keep a volume.
+        boolean onlyKeepsFiles = KeptVolumes.areAllThatDiffers(
+                context.storedSpec(service), context.spec(service).orElse(Entries.NONE));
+        boolean isEdited = PlannedRelease.changesTasks(context.edits(service).stream()
+                .filter(edit -> !(onlyKeepsFiles && edit.path().startsWith("mount")))
+                .toList());
         return switch (context.change(service)) {
             case Change.Create _ -> isEdited || context.observed(service) instanceof Observed.Absent;
             case Change.Update _ -> isEdited || getsNewContent(context, service);
@@ -123,11 +125,6 @@ public final class RollbackRules implements OrderRule {
                 warnings.add(holdNotice(release, services));
             }
         }
-        for (StepGraph.Node node : graph.steps()) {
-            if (node.step() instanceof RollBackService rollback && rollback.changesImage()) {
-                olderImageOnVolume(context, rollback.address()).ifPresent(warnings::add);
-            }
-        }
         return warnings;
     }
 
@@ -144,23 +141,5 @@ public final class RollbackRules implements OrderRule {
                 .withHint(
                         "A new version of a service that was rolled back is released as usual. A change of its replicas or"
                                 + " placement waits, so scale it with `docker service scale` meanwhile." + lift);
-    }
-
-    private static Optional<Diagnostic> olderImageOnVolume(PlanContext context, Address service) {
-        Set<String> declared = LocalVolumeSpec.desired(context).values().stream()
-                .map(LocalVolumeSpec::name)
-                .collect(Collectors.toSet());
-        String name = ObjectNames.dockerName(service);
-        return ServiceSpec.of(context.storedSpec(service)).mounts().stream()
-                .flatMap(mount -> mount.source().known().stream())
-                .filter(declared::contains)
-                .findFirst()
-                .map(volume -> ServiceWarnings.OLDER_IMAGE_ON_VOLUME
-                        .about(
-                                service,
-                                "Service " + name + " goes back to an older image, but its volume " + volume
-                                        + " keeps the data that the newer one has written.")
-                        .withHint("If the older image may not read that data, leave the service as it is with -exclude="
-                                + name + "."));
     }
 }

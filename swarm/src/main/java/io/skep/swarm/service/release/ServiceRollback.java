@@ -5,6 +5,8 @@ import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.service.mount.KeptVolumes;
+import io.skep.swarm.service.writer.StoppedSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -19,12 +21,16 @@ import tools.jackson.databind.node.ObjectNode;
  * The way of one service back to a kept release. Its containers, ports and labels go back. How many tasks it has, where they run
  * and how they are updated and restarted stay as they are, because hosts and volumes may have changed since.
  */
-public record ServiceRollback(SwarmService running, SwarmService kept) {
+public record ServiceRollback(SwarmService running, SwarmService kept, RetainedValues retained) {
+    ServiceRollback(SwarmService running, SwarmService kept) {
+        this(running, kept, RetainedValues.NONE);
+    }
 
     /** Returns the spec to send. */
     ObjectNode restoredSpec() {
         ObjectNode spec = (ObjectNode) running.spec().deepCopy();
         ObjectNode template = (ObjectNode) kept.template().json().deepCopy();
+        retained.writeTo(template, running);
         copy(running.template().json(), template, "ForceUpdate");
         copy(running.template().json(), template, "RestartPolicy");
         copy(running.template().json(), template, "Placement");
@@ -32,6 +38,7 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
             // The platforms are those of the image.
             copy(kept.template().json().path("Placement"), placement, "Platforms");
         }
+        KeptVolumes.carryBack(running.template().json(), template);
         spec.set("TaskTemplate", template);
         copy(kept.spec(), spec, "EndpointSpec");
         ObjectNode labels = spec.withObjectProperty("Labels");
@@ -49,9 +56,9 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
         }
     }
 
-    /** Returns whether the service has another spec, or still has tasks of one. */
+    /** Returns whether the service has another spec, still has tasks of one, or was left stopped. */
     boolean isNeeded() {
-        return changesSpec() || running.hasUnfinishedUpdate();
+        return changesSpec() || running.hasUnfinishedUpdate() || StoppedSpec.isStopped(running);
     }
 
     public boolean changesSpec() {
@@ -64,7 +71,9 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
 
     /** Returns the names of the variables that go back, or that the kept release did not have. */
     public SortedSet<String> variables() {
-        return differing(service -> service.template().env(), variable -> variable.split("=", 2)[0]);
+        SortedSet<String> names = differing(service -> service.template().env(), variable -> variable.split("=", 2)[0]);
+        names.removeIf(retained.variables()::contains);
+        return names;
     }
 
     /** Returns the {@link #variables}, and those that hold the path of a secret that goes back. */
@@ -84,9 +93,13 @@ public record ServiceRollback(SwarmService running, SwarmService kept) {
     /** Returns the file names of the secrets or configs that go back. */
     public SortedSet<String> files(ContentKind kind) {
         String pointer = kind == ContentKind.SECRET ? "/ContainerSpec/Secrets" : "/ContainerSpec/Configs";
-        return differing(
+        SortedSet<String> names = differing(
                 service -> service.template().json().at(pointer).valueStream().toList(),
                 file -> file.at("/File/Name").asString(""));
+        if (kind == ContentKind.SECRET) {
+            names.removeIf(retained.secrets()::contains);
+        }
+        return names;
     }
 
     private <T> SortedSet<String> differing(Function<SwarmService, List<T>> items, Function<T, String> name) {

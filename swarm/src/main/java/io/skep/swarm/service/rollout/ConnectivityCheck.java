@@ -9,11 +9,13 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.Backoff;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.service.spec.ServiceSpec.Port;
 import java.time.Duration;
@@ -48,10 +50,13 @@ final class ConnectivityCheck {
             checkRoutingMesh(context, name, ingressPorts);
         }
         SortedSet<Address> hosts = hostsOf(context, snapshot);
-        if (spec.hasVirtualIp() && !spec.plainNetworks().require().isEmpty()) {
+        // The host's network and the default bridge have no virtual IPs or names.
+        boolean hasOverlay = spec.plainNetworks().require().stream()
+                .anyMatch(network -> !NetworkType.isPredefined(Address.parseReference(Kinds.NETWORK, network)));
+        if (spec.hasVirtualIp() && hasOverlay) {
             warnIfVirtualIpUnsupported(context, name, hosts);
         }
-        if (!spec.plainNetworks().require().isEmpty()) {
+        if (hasOverlay) {
             DnsProbe.check(context, name, snapshot);
         }
         for (Port port : spec.ports()) {

@@ -12,6 +12,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
@@ -25,6 +26,7 @@ import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.service.task.GraceWait;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,14 +121,20 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             throws RemoteException, InterruptedException {
         Entries values = context.resolve(spec);
         ServiceSpec desired = ServiceSpec.of(values);
-        ManagerPoll<RolloutSnapshot> poll =
-                new ManagerPoll<>(context, manager -> readSnapshot(context, manager, desired));
-        RolloutSnapshot snapshot = nextInTurn(poll);
-        RolloutMonitor monitor = new RolloutMonitor(
-                dockerName(), values, previouslyFailedTasks(snapshot, desired), context.now(), context::progress);
-        inFirstRun.ifPresent(_ -> monitor.requireStableFor(OneShot.WATCH_PERIOD));
+        ManagerPoll<Reading> poll = new ManagerPoll<>(context, manager -> read(context, manager, desired));
+        Reading reading = nextInTurn(poll);
+        RolloutMonitor monitor = monitorFrom(context, reading);
+        if (inFirstRun.isPresent()) {
+            monitor.requireStableFor(OneShot.WATCH_PERIOD);
+        }
         GraceWait oldTasks = new GraceWait(context);
-        while (true) {
+        for (; ; reading = nextInTurn(poll)) {
+            RolloutSnapshot snapshot = reading.snapshot();
+            SwarmService running = reading.service();
+            if (WriterUpdate.isRolledBackToStop(running)) {
+                monitor = rollBack(context, poll);
+                continue;
+            }
             if (snapshot.runningTasks().size() < snapshot.desiredCount()
                     && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
                 monitor.restartTimeLimits(context.now());
@@ -141,10 +149,16 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                     monitor.crashWarning().ifPresent(crashes -> context.warnNow(WORKLOAD_DISRUPTED, crashes));
                     inFirstRun.ifPresent(service -> FirstRun.noteStillRunning(context, service));
                     warnOfNoNode(context, desired, snapshot);
-                    new ImageVolumeCheck(context, address, desired).run(snapshot);
+                    new ImageVolumeCheck(context, address, values).run(snapshot);
+                    if (WriterUpdate.wasStopped(running)) {
+                        Managers.execute(
+                                context, manager -> update(context, manager).forgetStop());
+                    }
                     ConnectivityCheck.check(context, address, desired, snapshot);
                     return;
                 }
+                case RolloutStatus.Failed _
+                when WriterUpdate.owesRollback(running) -> monitor = rollBack(context, poll);
                 case RolloutStatus.Failed failed -> {
                     ConvergenceException failure = RolloutFailure.of(context, dockerName(), failed);
                     if (monitor.hasStalledTask()) {
@@ -160,8 +174,28 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 }
                 case RolloutStatus.InProgress() -> context.sleep(monitor.pollDelay(context.now()));
             }
-            snapshot = nextInTurn(poll);
         }
+    }
+
+    /** Carries out the failure action {@code rollback} for a service that was stopped for its update, and returns a monitor for that. */
+    private RolloutMonitor rollBack(ApplyContext context, ManagerPoll<Reading> poll)
+            throws RemoteException, InterruptedException {
+        Managers.execute(context, manager -> update(context, manager).rollBack());
+        return monitorFrom(context, nextInTurn(poll));
+    }
+
+    private RolloutMonitor monitorFrom(ApplyContext context, Reading first) {
+        Entries values = context.resolve(spec);
+        return new RolloutMonitor(
+                dockerName(),
+                values,
+                previouslyFailedTasks(first.snapshot(), ServiceSpec.of(values)),
+                context.now(),
+                context::progress);
+    }
+
+    private WriterUpdate update(ApplyContext context, EngineApi manager) throws RemoteException, InterruptedException {
+        return new WriterUpdate(context, manager, SwarmService.require(manager, dockerName()));
     }
 
     /**
@@ -190,8 +224,9 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                         : "replace them with `skep restart -service=" + dockerName() + "`."));
     }
 
-    private static RolloutSnapshot nextInTurn(ManagerPoll<RolloutSnapshot> poll)
-            throws RemoteException, InterruptedException {
+    private record Reading(SwarmService service, RolloutSnapshot snapshot) {}
+
+    private static Reading nextInTurn(ManagerPoll<Reading> poll) throws RemoteException, InterruptedException {
         POLLS.acquire();
         try {
             return poll.next();
@@ -200,12 +235,12 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    private RolloutSnapshot readSnapshot(ReadContext context, EngineReader manager, ServiceSpec desired)
+    private Reading read(ReadContext context, EngineReader manager, ServiceSpec desired)
             throws RemoteException, InterruptedException {
         String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
         SwarmService service = SwarmService.named(manager, dockerName())
                 .orElseThrow(() -> new RemoteException(removed, /* retryable= */ false));
-        return RolloutSnapshot.of(context, manager, service, desired, awaitedReplicas(desired));
+        return new Reading(service, RolloutSnapshot.of(context, manager, service, desired, awaitedReplicas(desired)));
     }
 
     /** The spec has no count if another tool may scale the service. A {@link ServiceSpec} would read that as the default of 1. */

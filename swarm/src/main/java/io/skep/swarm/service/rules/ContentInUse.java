@@ -42,7 +42,9 @@ public final class ContentInUse implements PlanCheck {
                 .flatMap(kind -> context.addresses(kind).stream())
                 .filter(content -> context.change(content) instanceof Change.Delete
                         || context.change(content) instanceof Change.Replace)
-                .forEach(content -> unmanagedUsers(context, content, unmanaged).ifPresent(diagnostics::add));
+                .forEach(content -> unmanagedUsers(context, content, unmanaged)
+                        .map(warning -> context.isLeftOver(content) ? warning.withoutRefusal() : warning)
+                        .ifPresent(diagnostics::add));
         return diagnostics;
     }
 

@@ -3,6 +3,7 @@ package io.skep.swarm.service.rules;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -50,7 +51,9 @@ public final class SeparatedServices implements PlanCheck {
     }
 
     private static Stream<String> plainTexts(Value value) {
+        // What is reported is the name of a service, which plans show anyway.
         return OpaqueValues.leaves(value)
+                .map(leaf -> OutsideSecrets.isOutside(leaf) ? OpaqueValues.reveal(leaf) : leaf)
                 .flatMap(leaf -> leaf instanceof Value.Text(String text) ? Stream.of(text) : Stream.empty());
     }
 

@@ -10,12 +10,19 @@ import io.skep.plans.order.Handover;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.network.rules.PlannedSubnets;
+import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.TaskClaim;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SoleWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -44,7 +51,56 @@ public final class SwarmHandovers implements OrderRule {
                                 graph.steps(heir), graph.steps(network).getLast()));
             }
         }
-        return List.of();
+        return orderWriters(graph, context);
+    }
+
+    /**
+     * Starts a {@link SoleWriter} only after the service that gives its data up has ended, as in a rename. That order is no mere
+     * preference, so the plan is refused if the old service would still run.
+     */
+    private static List<Diagnostic> orderWriters(StepGraph graph, PlanContext context) {
+        Map<String, List<Address>> givers = new HashMap<>();
+        for (Address service : context.addresses(Kinds.SERVICE)) {
+            List<String> kept = written(context.spec(service).filter(_ -> context.isDeclared(service)));
+            exclusive(context.valuesBefore(service)).stream()
+                    .filter(source -> !kept.contains(source) && !(context.change(service) instanceof Change.Forget))
+                    .forEach(source -> givers.computeIfAbsent(source, _ -> new ArrayList<>())
+                            .add(service));
+        }
+        List<Diagnostic> errors = new ArrayList<>();
+        for (Address taker : context.desiredAddresses(Kinds.SERVICE)) {
+            for (String source : exclusive(context.change(taker).valuesAfter())) {
+                boolean isTaken = givers.containsKey(source)
+                        && !written(context.valuesBefore(taker)).contains(source);
+                for (Address giver : isTaken ? givers.getOrDefault(source, List.of()) : List.<Address>of()) {
+                    List<StepGraph.Node> release = graph.steps(giver);
+                    boolean isOrdered = !release.isEmpty()
+                            && graph.prefer(graph.steps(taker).getFirst(), release.getLast());
+                    if (!isOrdered && !context.isDeclared(giver)) {
+                        errors.add(stillWritten(context, giver, taker, source));
+                    }
+                }
+            }
+        }
+        return errors;
+    }
+
+    private static List<String> written(Optional<Entries> values) {
+        return values.map(ServiceSpec::of).map(SoleWriter::written).orElse(List.of());
+    }
+
+    private static List<String> exclusive(Optional<Entries> values) {
+        return values.map(ServiceSpec::of).map(SoleWriter::exclusive).orElse(List.of());
+    }
+
+    private static Diagnostic stillWritten(PlanContext context, Address giver, Address taker, String source) {
+        return Diagnostic.error(
+                        "Data still has a writer",
+                        context.describe(taker) + " takes over " + new LocalVolumes(List.of(source)) + " from " + giver
+                                + ", which this plan does not remove first. Two writers corrupt a database.")
+                .withHint(
+                        "Apply both changes together, without -target or -exclude. Or stop the old service first, with"
+                                + " `docker service scale " + ObjectNames.dockerName(giver) + "=0` on a manager.");
     }
 
     /**

@@ -3,6 +3,7 @@ package io.skep.swarm.service.rules;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -40,15 +41,17 @@ public final class UndeclaredObjects implements PlanCheck {
             for (Address network : spec.networks()) {
                 if (!attached.contains(network) && !declaredNames.contains(ObjectNames.dockerName(network))) {
                     networkHint(context, network, declaredNames)
-                            .ifPresent(hint -> warnings.add(
-                                    networkWarning(context, service, network).withHint(hint)));
+                            .ifPresent(hint -> warnings.add(networkWarning(context, service, network)
+                                    .withHint(hint)
+                                    .with(Trigger.ANY_CHANGE)));
                 }
             }
             if (isSwarmNew(context)) {
                 spec.contents().stream()
                         .filter(content ->
                                 !context.desiredAddresses(content.kind()).contains(content))
-                        .forEach(content -> warnings.add(contentWarning(context, service, content)));
+                        .forEach(content -> warnings.add(
+                                contentWarning(context, service, content).with(Trigger.ANY_CHANGE)));
             }
         }
         return warnings;

@@ -21,6 +21,9 @@ public final class ServiceSchema {
     /** An observed value that only a service has which {@code skep rollback} has taken back. */
     public static final String ROLLED_BACK = "rolled_back";
 
+    /** An observed value that only a service has which an interrupted run has left stopped between its old and its new tasks. */
+    public static final String STOPPED = "stopped";
+
     private static final Type TEXT = new Type.Text();
     private static final Type INTEGER = new Type.Number(/* whole= */ true);
     private static final Type DURATION = new Type.Duration();
@@ -242,7 +245,8 @@ public final class ServiceSchema {
                 .map(pointer -> !pointer.startsWith("/TaskTemplate/") && !pointer.startsWith("/EndpointSpec/"))
                 .orElse(NOT_STORED.contains(attribute)
                         || SERVICE_LEVEL.contains(attribute)
-                        || attribute.equals(ROLLED_BACK));
+                        || attribute.equals(ROLLED_BACK)
+                        || attribute.equals(STOPPED));
     }
 
     /** Returns whether a change of this attribute alone replaces only the tasks on nodes that break the new constraints. */

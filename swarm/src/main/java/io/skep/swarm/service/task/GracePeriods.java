@@ -3,6 +3,7 @@ package io.skep.swarm.service.task;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
@@ -95,14 +96,37 @@ public final class GracePeriods {
         new GraceWait(context).await(tasks::next);
     }
 
+    /** Waits for the listed tasks of a service, and fails if one of them outlasts its grace period. */
+    public static void requireEnded(ApplyContext context, String service, ManagerPoll.SwarmRead<List<SwarmTask>> listed)
+            throws RemoteException, InterruptedException {
+        ManagerPoll<List<LiveTask>> tasks =
+                new ManagerPoll<>(context, manager -> live(context, manager, service, listed.from(manager)));
+        List<LiveTask> remaining = new GraceWait(context).outlasting(tasks::next);
+        if (!remaining.isEmpty()) {
+            throw new RemoteException(
+                            "Task " + remaining.getFirst().name() + " did not stop within its grace period, so no new"
+                                    + " task was started on its data",
+                            /* retryable= */ false)
+                    .advising(NextStep.manual("Find out on that host why the container does not end."));
+        }
+    }
+
     private static List<LiveTask> tasksOfRemoved(
             ApplyContext context, EngineReader manager, String service, String serviceId)
             throws RemoteException, InterruptedException {
         // The engine rejects a filter on a service that was removed, so the tasks are found by the prefix of their
         // names.
         List<SwarmTask> tasks = SwarmTask.matching(manager, Map.of("name", List.of(service + "."))).stream()
-                .filter(task -> task.serviceId().equals(serviceId) && !task.hasEnded())
+                .filter(task -> task.serviceId().equals(serviceId))
                 .toList();
+        return live(context, manager, service, tasks);
+    }
+
+    /** Returns the tasks that have not ended, and whose nodes are not down. */
+    private static List<LiveTask> live(
+            ApplyContext context, EngineReader manager, String service, List<SwarmTask> listed)
+            throws RemoteException, InterruptedException {
+        List<SwarmTask> tasks = listed.stream().filter(task -> !task.hasEnded()).toList();
         if (tasks.isEmpty()) {
             return List.of();
         }

@@ -53,6 +53,14 @@ public final class GraceWait {
 
     /** Returns at once, after one read, if there is no task. */
     void await(RetryPolicy.Probe<List<LiveTask>, RemoteException> tasks) throws RemoteException, InterruptedException {
+        outlasting(tasks)
+                .forEach(task -> context.warnNow(
+                        WORKLOAD_DISRUPTED, "task " + task.name() + " did not stop within its grace period"));
+    }
+
+    /** Waits in the same way, and returns the tasks that have outlasted their periods. */
+    List<LiveTask> outlasting(RetryPolicy.Probe<List<LiveTask>, RemoteException> tasks)
+            throws RemoteException, InterruptedException {
         Instant start = context.now();
         List<LiveTask> live = tasks.run();
         while (isWaitingFor(live)) {
@@ -60,8 +68,7 @@ public final class GraceWait {
             context.sleep(Duration.ofMillis(Math.clamp(elapsed / 10, 200, 3_000)));
             live = tasks.run();
         }
-        live.forEach(task ->
-                context.warnNow(WORKLOAD_DISRUPTED, "task " + task.name() + " did not stop within its grace period"));
+        return live;
     }
 
     /**

@@ -4,10 +4,12 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The {@code adapt} block of a stack, which lets a file written for {@code docker compose} run in a swarm unchanged.
@@ -15,6 +17,7 @@ import java.util.Map;
  *
  * @param version which translation applies. A released version keeps its results, so that no deployed stack changes.
  * @param proxied the ports that a reverse proxy serves, and that are therefore not published, such as {@code web:3000}
+ * @param published the only ports to publish, as a firewall lists them, or empty for all that the files publish
  * @param unpublished the ports that a swarm cannot publish as the file has them, and that only services need
  * @param hostPorts the services whose ports bypass the routing mesh
  * @param directories what replaces each relative bind mount: {@code ./pgdata} maps to a volume's key, or to an absolute
@@ -24,6 +27,7 @@ import java.util.Map;
 public record Adaptation(
         long version,
         List<String> proxied,
+        Optional<List<String>> published,
         List<String> unpublished,
         List<String> hostPorts,
         Map<String, String> directories,
@@ -42,11 +46,15 @@ public record Adaptation(
                             new Type.ListOf(new Type.Text(), false),
                             Values.texts(List.of()),
                             "The ports that a proxy serves, and that are therefore not published, as in \"web:3000\". The port is the container's."),
+                    Attribute.optional(
+                            "published",
+                            new Type.ListOf(new Type.Text(), false),
+                            "The only ports to publish, by the host's side, as in \"8080\" or \"53/udp\". Default: all that the files publish."),
                     Attribute.defaulted(
                             "unpublished",
                             new Type.ListOf(new Type.Text(), false),
                             Values.texts(List.of()),
-                            "The ports on one address or without a number that only other services need, as in \"db:5432\". A plan names any other such port."),
+                            "The ports on one address, without a number or outside \"published\" that only other services need, as in \"db:5432\". A plan names any other such port."),
                     Attribute.defaulted(
                             "host_ports",
                             new Type.ListOf(new Type.Text(), false),
@@ -66,6 +74,11 @@ public record Adaptation(
 
     private static final SpecReader<Adaptation> READER = SpecReader.of(Adaptation.class, SCHEMA);
 
+    /** Returns the block of the newest version that has no decisions but these. */
+    public static Adaptation withPorts(List<String> proxied, Optional<List<String>> published, List<String> hostPorts) {
+        return new Adaptation(NEWEST_VERSION, proxied, published, List.of(), hostPorts, Map.of(), Map.of());
+    }
+
     public static Adaptation of(Entries body) {
         return READER.read(body);
     }
@@ -80,6 +93,7 @@ public record Adaptation(
         return Entries.NONE
                 .with("version", Values.number(version))
                 .with("proxied", Values.texts(proxied))
+                .with("published", published.<Value>map(Values::texts).orElse(Value.NOTHING))
                 .with("unpublished", Values.texts(unpublished))
                 .with("host_ports", Values.texts(hostPorts))
                 .with("directories", Values.textEntries(directories))

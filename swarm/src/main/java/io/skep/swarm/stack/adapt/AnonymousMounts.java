@@ -11,6 +11,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.service.mount.ImageVolumes;
+import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.TaskFiles;
 import io.skep.swarm.stack.compose.ShortVolume;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
@@ -41,7 +42,6 @@ public record AnonymousMounts(Map<String, String> entries) {
 
     private static final Pattern ENTRY = Pattern.compile("([^:]+):(/.+)");
     private static final Pattern VOLUME = Pattern.compile("|[A-Za-z0-9][\\w.-]*");
-    private static final Pattern GENERATED_NAME = Pattern.compile("[0-9a-f]{64}");
 
     /** Returns a stack's model with the mounts that its block asks for. */
     public static Mapping apply(EvaluatedBlock block, Mapping model) {
@@ -113,8 +113,7 @@ public record AnonymousMounts(Map<String, String> entries) {
 
     private static void define(AdaptedModel adapted, String volume, SourceRange location) {
         if (!adapted.model().mapping("volumes").entries().containsKey(volume)) {
-            Map<String, String> definition =
-                    GENERATED_NAME.matcher(volume).matches() ? Map.of("name", volume) : Map.of();
+            Map<String, String> definition = KeptVolumes.isGeneratedName(volume) ? Map.of("name", volume) : Map.of();
             adapted.set(AdaptedModel.mapping(definition, location), "volumes", volume);
         }
     }

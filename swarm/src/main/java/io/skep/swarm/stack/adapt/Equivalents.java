@@ -78,11 +78,6 @@ public final class Equivalents {
         return ports.published();
     }
 
-    /** Returns the services that get their connections through the routing mesh, which hides the clients' addresses. */
-    public List<String> meshServices() {
-        return ports.meshServices();
-    }
-
     /** Returns the entries of {@code unpublished} that the files need. */
     public List<String> unpublishedPorts() {
         return ports.unpublished();

@@ -7,6 +7,7 @@ import io.skep.swarm.image.context.BuildContext;
 import io.skep.swarm.image.context.DockerfileCopies;
 import io.skep.swarm.image.context.FileNames;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.local.CopiedSecrets;
 import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +21,13 @@ import java.util.Map;
  * no later release reaches those files. skep cannot renew the volume instead, because it may hold data too.
  */
 public record HiddenBuildFiles(ComposeProject project) {
-    /** Reports each such mount of the stack's services. */
+    /** Reports each such mount of the stack's services, and the {@link CopiedSecrets} of their builds. */
     public void check(EvaluatedBlock stack) {
 
         project.services().forEach((name, service) -> {
+            if (service.has("build")) {
+                new CopiedSecrets(stack, project.name(), project.paths(), project.model()).check(name, service);
+            }
             List<ComposeMount> volumes = ComposeMount.of(name, service).stream()
                     .filter(mount -> !mount.isBind())
                     .toList();

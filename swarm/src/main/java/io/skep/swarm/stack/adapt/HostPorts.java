@@ -38,13 +38,17 @@ public final class HostPorts {
         return stack + "-ports";
     }
 
-    /** Returns the services that take web traffic, unless the file has made its own choices for a swarm. */
-    public static List<String> propose(ComposeProject project, List<String> proxied) {
-        Adaptation onlyProxied =
-                new Adaptation(Adaptation.NEWEST_VERSION, proxied, List.of(), List.of(), Map.of(), Map.of());
+    /** Returns the ports of a project that a swarm can publish as they are written, and that no proxy serves. */
+    public static List<PublicPort> publishable(ComposeProject project, List<String> proxied) {
+        Adaptation onlyProxied = Adaptation.withPorts(proxied, Optional.empty(), List.of());
         PortEquivalents ports = new PortEquivalents(project, new AdaptedModel(project.model()), onlyProxied);
         ports.adapt();
-        return ports.published().stream()
+        return ports.published();
+    }
+
+    /** Returns the services that take web traffic, unless the file has made its own choices for a swarm. */
+    public static List<String> propose(ComposeProject project, List<PublicPort> published) {
+        return published.stream()
                 .filter(port -> Set.of("80", "443").contains(port.text()))
                 .map(PublicPort::service)
                 .distinct()

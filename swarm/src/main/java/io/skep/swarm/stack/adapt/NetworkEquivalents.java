@@ -1,13 +1,11 @@
 package io.skep.swarm.stack.adapt;
 
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.SourceRange;
 import io.skep.swarm.stack.compose.ComposeMerger;
 import io.skep.swarm.stack.compose.StackNames;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -21,12 +19,12 @@ record NetworkEquivalents(ServiceTraits service, AdaptedModel adapted) {
     /** An engine refuses aliases on these networks, and network sysctls on the host's. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
-    private static final String HOST_KEY = "skep-host";
-
     void adapt() {
         Mapping definition = service.definition();
         if (definition.text("network_mode").orElse("").equals("host")) {
-            joinHostNetwork(definition.keyRange("network_mode"));
+            adapted.note(
+                    service.name(),
+                    "It uses its host's network. Allow its ports in the firewall if others connect to it.");
             return;
         }
         Mapping networks = new Mapping(ComposeMerger.networks(definition), definition.keyRange("networks"));
@@ -41,15 +39,6 @@ record NetworkEquivalents(ServiceTraits service, AdaptedModel adapted) {
             adapted.setDefault(
                     service.name(), AdaptDefaults.KEEPALIVE_SECONDS, "sysctls", AdaptDefaults.KEEPALIVE_SYSCTL);
         }
-    }
-
-    /** Compose ignores the ports of such a service too. */
-    private void joinHostNetwork(SourceRange location) {
-        String name = service.name();
-        adapted.note(name, "It uses its host's network. Allow its ports in the firewall if others connect to it.");
-        adapted.set(adapted.service(name).without("network_mode").without("ports"), "services", name);
-        adapted.set(AdaptedModel.mapping(Map.of("external", "true", "name", "host"), location), "networks", HOST_KEY);
-        adapted.set(new Mapping(Map.of(), location), "services", name, "networks", HOST_KEY);
     }
 
     private boolean isPredefined(String key) {

@@ -13,19 +13,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides which of a Compose project's ports stay published. Not thread-safe. A port is withdrawn in three cases:
+ * Decides which of a Compose project's ports stay published. Not thread-safe. A port is withdrawn in four cases:
  *
  * <ul>
  *   <li>The {@code adapt} block says that a reverse proxy serves it.
  *   <li>The file binds it to one address, as in {@code 127.0.0.1:5432:5432}. A swarm would publish it on all addresses.
  *   <li>It has no fixed published number, so no firewall rule could open it.
+ *   <li>The {@code adapt} block lists the ports to publish, and this is not among them.
  * </ul>
  */
 final class PortEquivalents {
     private static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
+
+    /** The values of {@code network_mode} with which an engine ignores {@code ports}. */
+    private static final Set<String> DISCARD_PORTS = Set.of("host", "none");
 
     private final ComposeProject project;
     private final AdaptedModel adapted;
@@ -42,37 +47,14 @@ final class PortEquivalents {
     /** Leaves an invalid entry to the conversion, which reports it. */
     void adapt() {
         project.services().forEach((name, service) -> {
+            if (adaptation.followsCompose()
+                    && DISCARD_PORTS.contains(service.text("network_mode").orElse(""))) {
+                return;
+            }
             for (YamlNode entry : service.items("ports")) {
                 PortRange.parse(entry).ifPresent(port -> adapt(name, entry, port));
             }
-            noteOpenPorts(name);
         });
-        meshServices()
-                .forEach(name ->
-                        adapted.note(name, "Clients' IP addresses are hidden. A comment in the topology has the fix."));
-    }
-
-    private void noteOpenPorts(String service) {
-        List<String> open = published.stream()
-                .filter(port -> port.service().equals(service))
-                .map(PublicPort::text)
-                .distinct()
-                .toList();
-        if (!open.isEmpty()) {
-            adapted.note(
-                    service,
-                    (open.size() == 1 ? "Port %s is" : "Ports %s are").formatted(String.join(", ", open))
-                            + " open to everyone.");
-        }
-    }
-
-    List<String> meshServices() {
-        return published.stream()
-                .filter(port -> port.range().mode().equals("ingress"))
-                .map(PublicPort::service)
-                .filter(service -> !adaptation.hostPorts().contains(service))
-                .distinct()
-                .toList();
     }
 
     List<PublicPort> published() {
@@ -117,11 +99,26 @@ final class PortEquivalents {
         String address =
                 entry instanceof Mapping mapping ? mapping.text("host_ip").orElse("") : port.address();
         Optional<String> reason = reasonToWithdraw(service, port, address);
+        PublicPort candidate = new PublicPort(service, port);
         if (reason.isPresent()) {
             withdraw(service, entry, port, reason.get());
+        } else if (isListed(candidate)) {
+            published.add(candidate);
         } else {
-            published.add(new PublicPort(service, port));
+            adapted.replace(service, "ports", entry, List.of());
+            expectUnpublished(
+                    candidate,
+                    entry,
+                    "Port " + candidate.text() + " is not published, because the adapt block does not list it.",
+                    "To open it, add \"" + candidate.text() + "\" to `published` there, and to the firewalls.");
         }
+    }
+
+    private boolean isListed(PublicPort port) {
+        return adaptation
+                .published()
+                .map(listed -> listed.contains(port.text()) || listed.contains(port.text() + "/tcp"))
+                .orElse(true);
     }
 
     private void withdraw(String service, YamlNode entry, PortRange port, String reason) {
@@ -130,16 +127,23 @@ final class PortEquivalents {
                 + " is not published, because " + reason;
         adapted.note(service, note);
         if (!isProxied(service, port)) {
-            String name = service + ":" + text(port.target());
-            String hint = "If only services need it, add \"" + name + "\" to `unpublished = [...]` in the adapt block."
-                    + " For programs on the host, publish it with a number and without an address, and let a firewall"
-                    + " on each node keep it closed.";
-            noticesByUnpublishedPort.put(
-                    name,
-                    StackWarnings.PORT_NOT_PUBLISHED
-                            .at(entry.range(), note + " Other services reach it as " + name + ".")
-                            .withHint(hint));
+            expectUnpublished(
+                    new PublicPort(service, port),
+                    entry,
+                    note,
+                    "For programs on the host, publish it with a number and without an address, and let a firewall"
+                            + " on each node keep it closed.");
         }
+    }
+
+    private void expectUnpublished(PublicPort port, YamlNode entry, String note, String alternative) {
+        String name = port.service() + ":" + text(port.range().target());
+        noticesByUnpublishedPort.put(
+                name,
+                StackWarnings.PORT_NOT_PUBLISHED
+                        .at(entry.range(), note + " Other services reach it as " + name + ".")
+                        .withHint("If only services need it, add \"" + name
+                                + "\" to `unpublished = [...]` in the adapt block. " + alternative));
     }
 
     private boolean isProxied(String service, PortRange port) {

@@ -193,10 +193,10 @@ public final class ComposeMerger {
     public static YamlNode toHostList(YamlNode value) {
         Stream<YamlNode> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
-                        .flatMap(host -> YamlNode.texts(host.getValue().value()).stream()
-                                .<YamlNode>map(address -> YamlNode.stringScalar(
-                                        host.getKey() + ":" + address,
-                                        host.getValue().keyRange())))
+                        .flatMap(host -> YamlNode.items(host.getValue().value()).stream()
+                                .flatMap(item -> YamlNode.text(item).stream()
+                                        .map(address ->
+                                                YamlNode.stringScalar(host.getKey() + ":" + address, item.range()))))
                 : YamlNode.items(value).stream()
                         .map(item -> YamlNode.text(item)
                                 .<YamlNode>map(

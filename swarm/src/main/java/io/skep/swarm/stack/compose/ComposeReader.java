@@ -8,10 +8,11 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.stack.compose.variables.EnvFile;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
+import io.skep.swarm.stack.compose.variables.EnvFileValues;
 import io.skep.swarm.stack.compose.variables.FileVariable;
 import io.skep.swarm.stack.compose.variables.Interpolation;
 import io.skep.swarm.stack.compose.yaml.ComposeYamlReader;
@@ -48,6 +49,7 @@ public final class ComposeReader {
 
     private final Set<String> namesInEnvFiles = new TreeSet<>();
     private final DeployDifferences differences;
+    private final VariableUses uses = new VariableUses();
 
     /** The sensitive variables of the env files, while {@link #withSensitive} reads those files again. */
     private final Set<String> fileSecrets = new TreeSet<>();
@@ -60,6 +62,10 @@ public final class ComposeReader {
 
     public DeployDifferences differences() {
         return differences;
+    }
+
+    public VariableUses uses() {
+        return uses;
     }
 
     Path path(String relativePath) {
@@ -81,7 +87,8 @@ public final class ComposeReader {
         try {
             SourceFile file = files.document(path);
             return ComposeYamlReader.read(file, diagnostics)
-                    .map(parsed -> new ModelInterpolator(variables, reportedUnsetVariables, diagnostics, differences)
+                    .map(parsed -> new ModelInterpolator(
+                                    variables, reportedUnsetVariables, diagnostics, differences, uses)
                             .interpolate(parsed))
                     .map(new FilePaths(directory)::rebaseAll);
         } catch (IOException e) {
@@ -143,15 +150,16 @@ public final class ComposeReader {
                         "a carriage return without a line feed does not end the line. Save the file with LF or CRLF.",
                         location);
             }
+            Function<String, Optional<String>> lookup = name -> {
+                if (format != EnvFormat.INTERPOLATION) {
+                    uses.addOptional(location, name, environment);
+                }
+                return environment.text(name);
+            };
             EnvFile.Parsed parsed = format == EnvFormat.RAW
-                    ? EnvFile.readRaw(text, environment::text, environment.unknowns())
+                    ? EnvFile.readRaw(text, lookup, environment.unknowns())
                     : EnvFile.read(
-                            text,
-                            environment::text,
-                            earlierVariables,
-                            environment.unknowns(),
-                            environment.dialect(),
-                            fileSecrets);
+                            text, lookup, earlierVariables, environment.unknowns(), environment.dialect(), fileSecrets);
             warn(
                     StackWarnings.VARIABLE_NOT_SET,
                     path,
@@ -185,12 +193,16 @@ public final class ComposeReader {
                                 + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
                         location);
             }
+            if (format != EnvFormat.INTERPOLATION && !parsed.variables().isEmpty()) {
+                uses.add(location, new VariableUses.FileRead(path));
+            }
             namesInEnvFiles.addAll(parsed.variables().keySet());
             return Optional.of(parsed);
         } catch (NoSuchFileException missing) {
             if (required) {
                 reportUnreadable(path, missing, location);
             }
+            uses.addMissingFile(path);
         } catch (IOException e) {
             reportUnreadable(path, e, location);
         } catch (Interpolation.InterpolationException e) {
@@ -246,10 +258,7 @@ public final class ComposeReader {
 
     /** Adds the variables of env files, and makes the variables with these names sensitive. */
     ComposeVariables withSensitive(
-            ComposeVariables variables,
-            List<String> sensitive,
-            UnaryOperator<ComposeVariables> addEnvFiles,
-            SourceRange location) {
+            ComposeVariables variables, List<String> sensitive, UnaryOperator<ComposeVariables> addEnvFiles) {
         ComposeVariables plain = addEnvFiles.apply(variables);
         if (sensitive.isEmpty() || diagnostics.hasErrors()) {
             return plain;
@@ -259,12 +268,7 @@ public final class ComposeReader {
             if (plain.text(name).orElse("").isEmpty()) {
                 continue;
             }
-            FileVariable inFile = plain.dotEnv().get(name);
-            if (inFile != null && plain.isFromFile(name)) {
-                asSecret(inFile, location).ifPresent(secret -> secrets.put(name, secret));
-            } else {
-                plain.asSecret(name).ifPresent(secret -> secrets.put(name, secret));
-            }
+            plain.asSecret(name).ifPresent(secret -> secrets.put(name, secret));
         }
         // Read .env again, now with the secrets. Its other variables may interpolate them, and so
         // become sensitive too.
@@ -276,29 +280,6 @@ public final class ComposeReader {
         return hidden;
     }
 
-    /** Returns a variable of an env file as a secret. Reports an error if apply could not read it from the file again. */
-    public Optional<Value> asSecret(String path, String name, String text, SourceRange location) {
-        return readBytes(path, location)
-                .flatMap(bytes ->
-                        asSecret(new FileVariable(path, UserFiles.decodeLeniently(bytes), name, text), location));
-    }
-
-    private Optional<Value> asSecret(FileVariable variable, SourceRange location) {
-        Optional<Value> secret =
-                variable.source().map(source -> new Value.Secret(Values.text(variable.text()), source));
-        if (secret.isEmpty()) {
-            diagnostics.add(
-                    Diagnostic.error(
-                                    "Sensitive value not allowed",
-                                    variable.path() + ": the sensitive variable " + variable.name()
-                                            + " must be set once, on one line, to a value that uses no other variable.",
-                                    location)
-                            .withHint(
-                                    "If the value interpolates a password, list that variable instead. To keep a dollar sign or a backslash as it is, put the value in single quotes."));
-        }
-        return secret;
-    }
-
     /** Reads the variables of an env file, each with the information needed to read its value again during apply. */
     private Map<String, FileVariable> readFileVariables(
             String path,
@@ -308,13 +289,19 @@ public final class ComposeReader {
             SourceRange location) {
         Function<String, Optional<String>> earlierText =
                 name -> Optional.ofNullable(earlier.get(name)).map(FileVariable::text);
+        Map<String, FileVariable> before = Map.copyOf(earlier);
         Map<String, FileVariable> result = new TreeMap<>();
         readEnvFile(path, EnvFormat.INTERPOLATION, required, environment, earlierText, location)
-                .ifPresent(parsed -> readBytes(path, location).ifPresent(bytes -> {
-                    String text = UserFiles.decodeLeniently(bytes);
-                    parsed.variables()
-                            .forEach((name, value) -> result.put(name, new FileVariable(path, text, name, value)));
-                }));
+                .map(parsed -> new EnvFileValues(
+                        path,
+                        EnvFileSecrets.format(/* isRaw= */ false, environment.dialect()),
+                        parsed,
+                        environment::hidden,
+                        name -> Optional.ofNullable(before.get(name)).map(FileVariable::value),
+                        environment.unknowns()))
+                .ifPresent(file -> file.parsed()
+                        .variables()
+                        .forEach((name, text) -> result.put(name, new FileVariable(file, name, text))));
         return result;
     }
 

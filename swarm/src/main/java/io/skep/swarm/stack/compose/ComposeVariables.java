@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.compose;
 
+import io.skep.plans.core.model.secret.OutsideSecrets;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -111,6 +112,15 @@ public record ComposeVariables(
                 .or(() -> Optional.ofNullable(dotEnv.get(name)).map(FileVariable::text));
     }
 
+    /** Returns the env file, or {@link VariableUses#SHELL}, that gives a variable a text which is not empty. */
+    Optional<String> originOf(String name) {
+        return textOutsideBlock(name)
+                .filter(text -> !text.isEmpty())
+                .flatMap(_ -> process.containsKey(name)
+                        ? Optional.of(VariableUses.SHELL)
+                        : Optional.ofNullable(dotEnv.get(name)).map(FileVariable::path));
+    }
+
     /** Returns the env file from which a variable has its value. */
     public Optional<String> fileOf(String name) {
         return Optional.ofNullable(dotEnv.get(name))
@@ -133,33 +143,45 @@ public record ComposeVariables(
                 : Optional.of(value);
     }
 
-    /**
-     * Returns the value of a variable as a secret whose source expression can read it again during
-     * apply. An unknown value is returned as it is.
-     *
-     * <p>A value that is already a secret keeps its source, with one exception. A value in {@code
-     * .env} may join plain text with a sensitive variable, as in <code>user:${PASSWORD}</code>. Its
-     * source would store the plain text, so it gets a new source.
-     */
-    public Optional<Value> asSecret(String name) {
-        return value(name)
-                .map(value -> value instanceof Later
-                                || (value instanceof Secret secret
-                                        && !(isFromFile(name) && SensitiveMarks.isJoined(secret)))
-                        ? value
-                        : new Secret(Values.revealed(value), source(name)));
+    /** Returns the value of a variable as it goes to a container. That hides one from {@code .env} or the shell, unless it is public. */
+    public Optional<Value> hidden(String name) {
+        if (!(OpaqueValues.entry(block, name) instanceof Value.Nothing)) {
+            return value(name);
+        }
+        String shell = process.get(name);
+        if (shell == null) {
+            return Optional.ofNullable(dotEnv.get(name)).map(FileVariable::value);
+        }
+        // skep itself sets PWD, to the directory of the project.
+        boolean isShown = shell.isEmpty() || marks.isPublic(name) || (followsCompose() && name.equals("PWD"));
+        return Optional.of(isShown ? Values.text(shell) : OutsideSecrets.ofShell(name, shell));
+    }
+
+    /** Like {@link #text}, with a mark for a value that is {@link #hidden}. */
+    Optional<String> hiddenText(String name) {
+        return OpaqueValues.entry(block, name) instanceof Value.Nothing
+                ? hidden(name).map(value -> switch (value) {
+                    case Secret secret -> marks.hide(name, secret);
+                    case Later later -> unknowns.mark(name, later);
+                    default -> SensitiveMarks.textOf(value);
+                })
+                : text(name);
     }
 
     /**
-     * Returns an expression that reads a variable again. It reads {@code .env} if only that file sets the variable and
-     * the value is a single-line literal. Otherwise it reads the process environment.
+     * Returns the value of a variable as a secret whose source can read it again during apply. A value of the block that is
+     * unknown or already a secret is returned as it is.
      */
-    private Source source(String name) {
+    public Optional<Value> asSecret(String name) {
+        if (isFromFile(name)) {
+            return Optional.ofNullable(dotEnv.get(name))
+                    .map(FileVariable::sensitive)
+                    .map(value ->
+                            value instanceof Value.Text ? new Secret(value, new Source("\"\"", Entries.NONE)) : value);
+        }
         Source environment = new Source("environment(" + ValuePrinter.quote(name) + ")", Entries.NONE);
-        return process.containsKey(name)
-                ? environment
-                : Optional.ofNullable(dotEnv.get(name))
-                        .flatMap(FileVariable::source)
-                        .orElse(environment);
+        return value(name)
+                .map(value ->
+                        value instanceof Later || value instanceof Secret ? value : new Secret(value, environment));
     }
 }

@@ -11,6 +11,7 @@ import io.skep.swarm.warning.StackWarnings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,7 @@ public final class ModelInterpolator {
     private final Diagnostics diagnostics;
 
     private final DeployDifferences differences;
+    private final VariableUses uses;
     private long totalLength;
 
     /**
@@ -45,11 +47,13 @@ public final class ModelInterpolator {
             ComposeVariables variables,
             Set<String> reportedUnset,
             Diagnostics diagnostics,
-            DeployDifferences differences) {
+            DeployDifferences differences,
+            VariableUses uses) {
         this.variables = variables;
         this.reportedUnset = reportedUnset;
         this.diagnostics = diagnostics;
         this.differences = differences;
+        this.uses = uses;
     }
 
     Mapping interpolate(Mapping mapping) {
@@ -80,12 +84,20 @@ public final class ModelInterpolator {
 
     private Scalar interpolateScalar(Scalar scalar) {
         try {
+            Set<String> used = new TreeSet<>();
             String expanded = new Interpolation(
-                            variables::text,
+                            name -> {
+                                used.add(name);
+                                return variables.text(name);
+                            },
                             name -> warnUnset(name, scalar.range()),
                             variables.unknowns(),
                             variables.dialect())
                     .interpolate(scalar.text());
+            used.stream()
+                    .filter(name -> matters(name, scalar, expanded))
+                    .forEach(name -> uses.addOptional(scalar.range(), name, variables));
+            uses.addExpansion(scalar.range(), new VariableUses.Expansion(expanded, () -> withMarks(scalar.text())));
             totalLength += expanded.length();
             if (totalLength > Interpolation.MAX_TOTAL) {
                 throw Interpolation.totalLimitExceeded();
@@ -109,7 +121,34 @@ public final class ModelInterpolator {
         }
     }
 
+    private String withMarks(String text) {
+        try {
+            return new Interpolation(variables::hiddenText, _ -> {}, variables.unknowns(), variables.dialect())
+                    .interpolate(text);
+        } catch (Interpolation.InterpolationException e) {
+            throw new IllegalStateException("a text that expands with values also expands with their marks", e);
+        }
+    }
+
+    /** Returns false for a variable from outside that is set to no more than its default. */
+    private boolean matters(String name, Scalar scalar, String expanded) {
+        if (variables.originOf(name).isEmpty() || !scalar.text().contains("-")) {
+            return true;
+        }
+        Interpolation without = new Interpolation(
+                other -> other.equals(name) ? Optional.empty() : variables.text(other),
+                _ -> {},
+                variables.unknowns(),
+                variables.dialect());
+        try {
+            return !without.interpolate(scalar.text()).equals(expanded);
+        } catch (Interpolation.InterpolationException required) {
+            return true;
+        }
+    }
+
     private void warnUnset(String name, SourceRange location) {
+        uses.add(location, new VariableUses.Unset(name, /* hasDefault= */ false));
         if (reportedUnset.add(name)) {
             diagnostics.add(StackWarnings.VARIABLE_NOT_SET.at(
                     location, "The variable " + name + " is not set. skep uses an empty string."));

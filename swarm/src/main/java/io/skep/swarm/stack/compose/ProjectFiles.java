@@ -39,8 +39,7 @@ public record ProjectFiles(List<String> paths, Optional<List<String>> envFiles) 
         return reader.withSensitive(
                 outer,
                 sensitive,
-                variables -> reader.withEnvFiles(variables, variableFiles(), envFiles.isPresent(), location),
-                location);
+                variables -> reader.withEnvFiles(variables, variableFiles(), envFiles.isPresent(), location));
     }
 
     /** Returns where the user would run {@code docker compose}, which need not be where skep runs. */

@@ -1,8 +1,10 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.stack.compose.DeployDifferences;
+import io.skep.swarm.stack.compose.variables.SensitiveMarks;
 import io.skep.swarm.stack.compose.variables.UnknownMarks;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
@@ -27,7 +29,13 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
      */
     String convertText(String text, UnaryOperator<String> function, String expression) {
         UnknownMarks unknowns = stack.variables().unknowns();
-        return unknowns.variableIn(text).isEmpty() ? function.apply(text) : unknowns.compute(expression, text);
+        if (unknowns.variableIn(text).isPresent()) {
+            return unknowns.compute(expression, text);
+        }
+        SensitiveMarks marks = unknowns.sensitive();
+        String marked = function.apply(text);
+        String result = function.apply(marks.unhide(text));
+        return marks.unhide(marked).equals(result) ? marked : marks.derive(result, expression, text);
     }
 
     /** Returns the source location of a key of the service. */
@@ -47,7 +55,7 @@ record ComposeService(String name, Mapping definition, BlockDraft draft, StackMo
 
     /** Reports an unsupported key with a warning of its own kind. */
     void reportUnsupported(String key, Reason reason, SourceRange location) {
-        stack.unsupportedKeys().report(path(key), reason, location);
+        stack.unsupportedKeys().report(stack.names().address(Kinds.SERVICE, name), path(key), reason, location);
     }
 
     /** Reports each key of {@code mapping} that {@code reasonsByKey} lists. The mapping is the value of {@code key}. */

@@ -6,8 +6,11 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.compose.ComposeMerger;
 import io.skep.swarm.stack.compose.ComposeReader;
+import io.skep.swarm.stack.compose.ComposeVariables;
 import io.skep.swarm.stack.compose.StackNames;
-import io.skep.swarm.stack.compose.variables.EnvFile;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
+import io.skep.swarm.stack.compose.variables.EnvFileValues;
+import io.skep.swarm.stack.compose.variables.SensitiveMarks;
 import io.skep.swarm.stack.compose.variables.ShellWords;
 import io.skep.swarm.stack.compose.variables.UnknownMarks;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
@@ -18,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Converts the container settings of a service, such as its image, command, user and process limits. */
 final class ContainerConverter {
@@ -68,7 +72,8 @@ final class ContainerConverter {
                 return;
             }
             YamlNode.text(value)
-                    .map(text -> splitCommand(service, text, value.range()))
+                    .map(text -> splitCommand(service, unknowns.sensitive().unhide(text), value.range())
+                            .map(words -> hideWords(unknowns.sensitive(), text, words)))
                     .orElseGet(() -> Optional.of(YamlNode.texts(value)))
                     .ifPresentOrElse(
                             args -> service.draft().put(attribute, Values.texts(args), key, service.location(key)),
@@ -77,6 +82,21 @@ final class ContainerConverter {
                                     "A quote is not closed. Close it, or write the command as a list.",
                                     value.range()));
         });
+    }
+
+    /** Returns the words of a command line, with marks in those that have a value from outside. Such a value may have quotes and spaces. */
+    private static List<String> hideWords(SensitiveMarks marks, String line, List<String> words) {
+        List<String> marked = ShellWords.split(line)
+                .or(() -> ShellWords.splitWithComments(line))
+                .orElse(List.of());
+        if (marked.stream().map(marks::unhide).toList().equals(words)) {
+            return marked;
+        }
+        return IntStream.range(0, words.size())
+                .mapToObj(index -> marked.contains(words.get(index))
+                        ? words.get(index)
+                        : marks.derive(words.get(index), "(" + ShellWords.EXPRESSION + ")[" + index + "]", line))
+                .toList();
     }
 
     private static Optional<List<String>> splitCommand(ComposeService service, String command, SourceRange location) {
@@ -214,18 +234,26 @@ final class ContainerConverter {
     private static Entries readLabelFiles(ComposeService service) {
         Entries labels = Entries.NONE;
 
+        ComposeVariables variables = service.stack().variables();
         for (YamlNode file : service.definition().items("label_file")) {
+            String path = YamlNode.text(file).orElse("");
             labels = labels.overlaidWith(service.stack()
                     .reader()
                     .readEnvFile(
-                            YamlNode.text(file).orElse(""),
+                            path,
                             ComposeReader.EnvFormat.INTERPOLATION,
                             /* required= */ true,
-                            service.stack().variables(),
+                            variables,
                             _ -> Optional.empty(),
                             file.range())
-                    .map(EnvFile.Parsed::variables)
-                    .map(Values::textEntries)
+                    .map(parsed -> new EnvFileValues(
+                                    path,
+                                    EnvFileSecrets.format(/* isRaw= */ false, variables.dialect()),
+                                    parsed,
+                                    variables::hidden,
+                                    _ -> Optional.empty(),
+                                    variables.unknowns())
+                            .all())
                     .orElse(Entries.NONE));
         }
         return labels;

@@ -53,7 +53,7 @@ public record ContainerNames(StackModel stack, List<Resource> resources) {
 
     private static Stream<String> hostsIn(Resource resource) {
         Entries spec = resource.spec();
-        Function<Value, Stream<String>> texts = value -> OpaqueValues.texts(Values.revealed(value));
+        Function<Value, Stream<String>> texts = value -> OpaqueValues.texts(OpaqueValues.reveal(value));
         return resource.address().is(Kinds.CONFIG)
                 ? texts.apply(spec.get("value")).flatMap(HostMentions::inText)
                 : HostMentions.inService(spec.with("env", Values.revealed(spec.get("env"))), texts);

@@ -118,18 +118,9 @@ record ContentConverter(StackModel stack, ContentKind kind, String path, SourceR
     private Optional<Value> variable(String name, SourceRange keyLocation) {
         Optional<Value> value = kind == ContentKind.SECRET
                 ? stack.variables().asSecret(name)
-                : stack.variables().value(name);
+                : stack.variables().hidden(name);
         if (value.isEmpty()) {
             reportError("takes its content from the variable " + name + ", which is not set.", keyLocation);
-        } else if (kind == ContentKind.SECRET
-                && value.get() instanceof Value.Later
-                && stack.variables().isFromFile(name)) {
-            reportError(
-                    "takes its content from the variable " + name
-                            + ", which .env builds from a value that is known only"
-                            + " after apply, so plans would store the rest of it. Set " + name
-                            + " in the stack's environment.",
-                    keyLocation);
         }
         return value;
     }

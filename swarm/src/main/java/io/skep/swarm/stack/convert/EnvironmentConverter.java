@@ -8,6 +8,8 @@ import io.skep.swarm.stack.compose.ComposeMerger;
 import io.skep.swarm.stack.compose.ComposeReader.EnvFormat;
 import io.skep.swarm.stack.compose.ComposeVariables;
 import io.skep.swarm.stack.compose.DeployDifferences;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
+import io.skep.swarm.stack.compose.variables.EnvFileValues;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.List;
@@ -54,7 +56,10 @@ final class EnvironmentConverter {
 
     private void addVariable(String name, YamlNode.Entry entry) {
         Optional<String> text = YamlNode.text(entry.value());
-        Optional<Value> value = text.<Value>map(Values::text).or(() -> variables.value(name));
+        Optional<Value> value = text.<Value>map(Values::text).or(() -> variables.hidden(name));
+        if (text.isEmpty()) {
+            service.stack().reader().uses().addOptional(entry.value().range(), name, variables);
+        }
         warnIfMergedDifferently(name, value, entry.keyRange());
         text.ifPresent(found -> warnIfEmpty(name, found, entry.keyRange()));
         value.ifPresentOrElse(found -> environment.put(name, found), () -> environment.remove(name));
@@ -68,7 +73,8 @@ final class EnvironmentConverter {
         SourceRange file = envFileLocations.get(name);
         if (file != null
                 && differences.isInLaterFile(file, location)
-                && !value.equals(Optional.ofNullable(environment.get(name)))) {
+                && !value.map(this::revealed)
+                        .equals(Optional.ofNullable(environment.get(name)).map(this::revealed))) {
             differences.warn(
                     "skep prefers this value of " + name + " to that of the env_file in " + file.file()
                             + ", as docker compose does, while docker stack deploy prefers the later Compose file.",
@@ -85,6 +91,10 @@ final class EnvironmentConverter {
         }
     }
 
+    private Value revealed(Value value) {
+        return Values.revealed(variables.unknowns().restore(value));
+    }
+
     private void warnIfEmpty(String name, String text, SourceRange location) {
         if (text.isEmpty() && !variables.process().getOrDefault(name, "").isEmpty()) {
             differences.warn(
@@ -96,50 +106,50 @@ final class EnvironmentConverter {
     }
 
     /** Under Compose, an env file can also use the service's {@code environment}, which wins over its own lines. */
-    private ComposeVariables envFileScope() {
-        if (!variables.followsCompose()) {
-            return variables;
-        }
-        Mapping own = ComposeMerger.dictionary(service.definition(), "environment");
+    private Map<String, String> ownVariables() {
         Map<String, String> added = new TreeMap<>();
-        own.entries().keySet().stream()
-                .filter(name -> variables.textOutsideBlock(name).isEmpty())
-                .forEach(name -> own.text(name).ifPresent(text -> added.put(name, text)));
-        return variables.withProcessVariables(added);
+        if (variables.followsCompose()) {
+            Mapping own = ComposeMerger.dictionary(service.definition(), "environment");
+            own.entries().keySet().stream()
+                    .filter(name -> variables.textOutsideBlock(name).isEmpty())
+                    .forEach(name -> own.text(name).ifPresent(text -> added.put(name, text)));
+        }
+        return added;
     }
 
     private void addEnvFile(YamlNode file) {
         Mapping options = YamlNode.longSyntax(file, "path");
         SourceRange location = file.range();
+        String path = options.text("path").orElse("");
+        boolean isRaw = options.text("format").filter("raw"::equals).isPresent();
+        Map<String, String> own = ownVariables();
+        Map<String, Value> earlier = Map.copyOf(environment);
         service.stack()
                 .reader()
                 .readEnvFile(
-                        options.text("path").orElse(""),
-                        options.text("format").filter("raw"::equals).isPresent() ? EnvFormat.RAW : EnvFormat.SERVICE,
+                        path,
+                        isRaw ? EnvFormat.RAW : EnvFormat.SERVICE,
                         options.text("required").filter("false"::equals).isEmpty(),
-                        envFileScope(),
+                        own.isEmpty() ? variables : variables.withProcessVariables(own),
                         name -> Optional.ofNullable(envFileTexts.get(name)),
                         location)
-                .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
+                .map(parsed -> new EnvFileValues(
+                        path,
+                        EnvFileSecrets.format(isRaw, variables.dialect()),
+                        parsed,
+                        name -> variables
+                                .hidden(name)
+                                .or(() -> Optional.ofNullable(own.get(name))
+                                        .map(text -> variables.unknowns().restore(Values.text(text)))),
+                        name -> Optional.ofNullable(earlier.get(name)),
+                        variables.unknowns()))
+                .ifPresent(values -> values.parsed().variables().forEach((name, text) -> {
                     warnIfEmpty(name, text, location);
-                    // A bare name inherits the stack's variable. Otherwise the file's text is used, as a secret if the
-                    // stack lists the name as sensitive.
-                    boolean isBare = parsed.inheritedNames().contains(name);
-                    Optional<Value> inherited = isBare ? variables.value(name) : Optional.empty();
-                    Optional<Value> secret = !isBare && !text.isEmpty() && sensitiveNames.contains(name)
-                            ? service.stack()
-                                    .reader()
-                                    .asSecret(options.text("path").orElse(""), name, text, location)
-                            : Optional.empty();
-                    Value value = inherited.or(() -> secret).orElseGet(() -> Values.text(text));
+                    Value value = sensitiveNames.contains(name) ? values.sensitive(name) : values.get(name);
                     warnIfMergedDifferently(name, Optional.of(value), location);
                     environment.put(name, value);
                     envFileLocations.put(name, location);
-                    envFileTexts.put(
-                            name,
-                            secret.orElse(null) instanceof Value.Secret hidden
-                                    ? variables.marks().mark(name, hidden)
-                                    : text);
+                    envFileTexts.put(name, text);
                 }));
     }
 }

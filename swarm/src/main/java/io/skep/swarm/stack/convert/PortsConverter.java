@@ -1,10 +1,9 @@
 package io.skep.swarm.stack.convert;
 
 import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.compose.ComposeMerger;
 import io.skep.swarm.stack.compose.DeployDifferences;
 import io.skep.swarm.stack.compose.PortRange;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
@@ -24,9 +23,8 @@ import java.util.stream.IntStream;
 public final class PortsConverter {
 
     private static final int MAX_PORTS = 100_000;
+    private static final String HOST_BINDING = "com.docker.network.bridge.host_binding_ipv4";
     private static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
-
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|\\[?((::ffff:)?127\\.[0-9.]+|[0:]*:0*1)]?");
 
     /**
      * One port; {@code published} is 0 if the swarm chooses it.
@@ -118,8 +116,9 @@ public final class PortsConverter {
                 return List.of();
             }
         }
-        String address =
+        String given =
                 entry instanceof Mapping mapping ? mapping.text("host_ip").orElse("") : range.address();
+        String address = given.isEmpty() ? defaultAddress(service) : given;
         Optional<Reason> exposure = ALL_ADDRESSES.matcher(address).matches()
                 ? Optional.empty()
                 : Optional.of(exposure(service, address, range));
@@ -141,19 +140,27 @@ public final class PortsConverter {
                 .toList();
     }
 
+    /** A bridge network can name the address for the ports that have none. */
+    private static String defaultAddress(ComposeService service) {
+        return ComposeMerger.networks(service.definition()).keySet().stream()
+                .flatMap(key -> service.stack().findDefinition("networks", key).stream())
+                .flatMap(network -> network.mapping("driver_opts").text(HOST_BINDING).stream())
+                .findFirst()
+                .orElse("");
+    }
+
     private static Reason exposure(ComposeService service, String address, PortRange range) {
         PortRange.Span ports = range.published().first() == 0 ? range.target() : range.published();
         String subject =
                 ports.length() == 1 ? "port " + ports.first() : "the port range " + ports.first() + "-" + ports.last();
         String nodes = range.mode().equals("host") ? "each node that runs a task" : "every node";
-        Address resource = service.stack().names().address(Kinds.SERVICE, service.name());
         return new Reason(
                 StackWarnings.PORT_ON_ALL_ADDRESSES,
                 "The file limits " + subject + " to " + address + ", but a swarm publishes it on all addresses of "
                         + nodes
                         + ". To keep it private, remove the entry. Services on the same network still reach it as "
                         + service.name() + ":" + range.target().first() + ".",
-                LOOPBACK.matcher(address).matches() ? List.of(new LoopbackPort(resource, range)) : List.of());
+                List.of(new PrivatePort(range)));
     }
 
     private static void publish(ComposeService service, Port port) {

@@ -3,11 +3,9 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.warning.WarningType;
 import io.skep.swarm.stack.compose.SecurityOption;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
-import io.skep.swarm.warning.StackWarnings;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
@@ -37,9 +35,8 @@ final class SecurityConverter {
             if (!supported) {
                 String text = "Swarm services do not support the option \""
                         + YamlNode.text(item).orElse("") + "\".";
-                WarningType type =
-                        option.name().equals("apparmor") ? StackWarnings.ISOLATION_IGNORED : StackWarnings.KEY_IGNORED;
-                service.reportUnsupported(KEY, new Reason(type, text), location);
+                service.reportUnsupported(
+                        KEY, option.name().equals("apparmor") ? Reason.isolation(text) : Reason.notice(text), location);
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.core.model.trigger.Trigger;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.NameSuggester;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.stack.convert.UnsupportedKeys.Reason;
@@ -52,7 +54,7 @@ public final class ServiceKeys {
 
     /** The keys whose value decides whether ignoring them matters. */
     private static final Map<String, Function<Mapping, Optional<Reason>>> UNSUPPORTED_VALUES = Map.of(
-            "network_mode", ServiceKeys::networkModeReason,
+            "network_mode", NetworkModes::whyUnsupported,
             "pull_policy", ServiceKeys::pullPolicyReason,
             "restart", ServiceKeys::restartReason,
             "runtime", ServiceKeys::runtimeReason);
@@ -87,32 +89,13 @@ public final class ServiceKeys {
                 "volumes_from",
                 new Reason(
                         StackWarnings.VOLUMES_FROM_IGNORED,
-                        "A swarm does not share mounts between services, so what is written to them is lost. Mount the same volumes in both services."));
+                        "A swarm does not share mounts between services, so what is written to them is lost. Mount the same volumes in both services.",
+                        List.of(Trigger.CREATION)));
         return reasons;
     }
 
     private static Reason hostAccess(String text) {
         return new Reason(StackWarnings.HOST_ACCESS_IGNORED, text);
-    }
-
-    private static Optional<Reason> networkModeReason(Mapping service) {
-        return switch (service.text("network_mode").orElse("")) {
-            case "", "bridge", "default" -> Optional.empty();
-            case "host" ->
-                Optional.of(
-                        hostAccess(
-                                "The service does not get the host's network. Publish its ports, or attach it to the external network \"host\"."));
-            case "none" ->
-                Optional.of(
-                        new Reason(
-                                StackWarnings.ISOLATION_IGNORED,
-                                "The service joins the stack's network and can reach the internet. Attach it only to a network with \"internal: true\"."));
-            default ->
-                Optional.of(new Reason(
-                        StackWarnings.ISOLATION_IGNORED,
-                        "The service joins the stack's network, so its traffic does not pass through the container or network named here."
-                                + " List its networks under \"networks\"."));
-        };
     }
 
     private static Optional<Reason> pullPolicyReason(Mapping service) {
@@ -152,7 +135,7 @@ public final class ServiceKeys {
         return switch (service.text("runtime").orElse("")) {
             case "", "runc" -> Optional.empty();
             case "nvidia" -> Optional.of(hostAccess(text));
-            default -> Optional.of(new Reason(StackWarnings.ISOLATION_IGNORED, text));
+            default -> Optional.of(Reason.isolation(text));
         };
     }
 
@@ -164,11 +147,11 @@ public final class ServiceKeys {
     }
 
     /** Reports the keys of a service that a swarm does not support, if ignoring them may matter. */
-    static void reportUnsupported(String name, Mapping service, UnsupportedKeys unsupportedKeys) {
+    static void reportUnsupported(Address address, String name, Mapping service, UnsupportedKeys unsupportedKeys) {
         service.entries().forEach((key, entry) -> {
             Optional<Reason> reason = whyUnsupported(key, service);
             if (reason.isPresent() && UnsupportedKeys.hasEffect(entry.value())) {
-                unsupportedKeys.report("services." + name + "." + key, reason.get(), entry.keyRange());
+                unsupportedKeys.report(address, "services." + name + "." + key, reason.get(), entry.keyRange());
             }
         });
     }

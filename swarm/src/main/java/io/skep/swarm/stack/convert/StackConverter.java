@@ -57,7 +57,15 @@ public record StackConverter(
         });
         new ContainerNames(stack, resources).reportUnresolved();
         stack.unsupportedKeys().flush();
-        List<String> unset = stack.reader().unsetVariables(spec.sensitiveNames(), stack.variables());
+        // Up to 0.7.0, adapt made variables sensitive by itself, and a state of then has no other note of them.
+        List<String> unset = stack.reader()
+                .unsetVariables(
+                        Stream.concat(
+                                        spec.sensitiveNames().stream(),
+                                        stack.reader().uses().unsetNames().stream()
+                                                .filter(_ -> spec.adapt() instanceof Entries))
+                                .toList(),
+                        stack.variables());
         return resources.stream()
                 .map(resource -> UnsetVariables.mark(resource, unset))
                 .toList();
@@ -131,7 +139,10 @@ public record StackConverter(
         BlockDraft draft = new BlockDraft(block.schema(), "services." + name, location, stack);
         ComposeService composeService = new ComposeService(name, service, draft, stack);
         ServiceKeys.reportUnsupported(
-                name, isBuilt(service) ? service.without("build") : service, stack.unsupportedKeys());
+                stack.names().address(Kinds.SERVICE, name),
+                name,
+                isBuilt(service) ? service.without("build") : service,
+                stack.unsupportedKeys());
         ContainerConverter.convert(composeService);
         EnvironmentConverter.convert(composeService, spec.sensitiveNames());
         ContainerConverter.convertLabels(composeService);

@@ -9,6 +9,8 @@ import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The attributes of a {@code stack} block. Those of type {@link Value} are passed on, or may be unknown or sensitive. */
 public record StackSpec(
@@ -18,6 +20,7 @@ public record StackSpec(
         Value environment,
         Value sensitive,
         Value publicFiles,
+        Value publicVariables,
         PartlyKnown<List<String>> profiles,
         MaybeKnown<Boolean> strict,
         MaybeKnown<Boolean> build,
@@ -31,6 +34,11 @@ public record StackSpec(
     /** Returns the names of the variables that are passwords. */
     public List<String> sensitiveNames() {
         return OpaqueValues.texts(Values.revealed(sensitive)).toList();
+    }
+
+    /** Returns the names of the variables from outside that plans show. */
+    public Set<String> publicNames() {
+        return OpaqueValues.texts(publicVariables).collect(Collectors.toSet());
     }
 
     /** Returns whether {@code public_files} lists a file, or a directory above it. */

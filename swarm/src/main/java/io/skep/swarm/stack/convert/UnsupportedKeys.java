@@ -1,12 +1,16 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.warning.StackWarnings;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,11 @@ public final class UnsupportedKeys {
             this(type, text, List.of());
         }
 
+        /** Creates the reason for a key that confines a service. One that runs without it already may be updated. */
+        static Reason isolation(String text) {
+            return new Reason(StackWarnings.ISOLATION_IGNORED, text, List.of(Trigger.CREATION));
+        }
+
         /** Creates the reason for a key that is safe to ignore, and so gets only the general warning. */
         static Reason notice(String text) {
             return new Reason(StackWarnings.KEY_IGNORED, text);
@@ -40,6 +49,9 @@ public final class UnsupportedKeys {
     private final Diagnostics diagnostics;
     /** For each reason, the recorded keys with their locations. */
     private final Map<Reason, SequencedMap<String, SourceRange>> places = new LinkedHashMap<>();
+
+    /** For each reason that refuses a plan, the services that have its keys. */
+    private final Map<Reason, List<Address>> services = new HashMap<>();
 
     public UnsupportedKeys(boolean strict, Diagnostics diagnostics) {
         this.strict = strict;
@@ -53,6 +65,14 @@ public final class UnsupportedKeys {
     /** Records a key by its path in the file, such as {@code services.web.build}. */
     void report(String path, Reason reason, SourceRange location) {
         places.computeIfAbsent(reason, _ -> new LinkedHashMap<>()).putIfAbsent("\"" + path + "\"", location);
+    }
+
+    /** Records a key of a service. */
+    void report(Address service, String path, Reason reason, SourceRange location) {
+        report(path, reason, location);
+        if (reason.type().refuses()) {
+            services.computeIfAbsent(reason, _ -> new ArrayList<>()).add(service);
+        }
     }
 
     /** Records a key that is safe to ignore, with a {@link Reason#notice}. */
@@ -82,9 +102,13 @@ public final class UnsupportedKeys {
             diagnostics.add(
                     strict
                             ? Diagnostic.error("Not supported in a swarm", detail, first)
-                            : reason.type().at(first, detail).with(reason.extras()));
+                            : reason.type()
+                                    .about(services.getOrDefault(reason, List.of()), detail)
+                                    .at(first)
+                                    .with(reason.extras()));
         });
         places.clear();
+        services.clear();
     }
 
     /** Returns whether ignoring the value changes anything. Null, false and an empty list select the default. */

@@ -12,7 +12,6 @@ import java.util.SequencedMap;
  *
  * @param attributes the stack's name, files and profiles, as its block sets them
  * @param adaptation the content of the stack's {@code adapt} block
- * @param publicPorts the ports that stay published, as a firewall lists them
  * @param meshServices the services that do not see their clients' addresses
  * @param notes what differs from the Compose files
  * @param warnings what a plan will warn of
@@ -23,7 +22,7 @@ public record AdaptedStack(
         SequencedMap<String, Value> attributes,
         Adaptation adaptation,
         List<ServedSite> sites,
-        List<String> publicPorts,
+        ProposedPorts ports,
         List<String> meshServices,
         List<EdgeService> edgeServices,
         List<DataGroup> data,
@@ -33,6 +32,16 @@ public record AdaptedStack(
     /** Returns the label of the stack's block. Unlike a project's name, it must start with a letter. */
     public String label() {
         return Character.isLetter(name.charAt(0)) ? name : "app-" + name;
+    }
+
+    /** Returns the ports to open, as a firewall lists them. */
+    public List<String> openPorts() {
+        return ProposedPorts.texts(ports.open());
+    }
+
+    /** Returns the ports of the files that stay closed, as a firewall would list them. */
+    public List<String> closedPorts() {
+        return ProposedPorts.texts(ports.closed());
     }
 
     /** A domain, with the service and the container's port that serve it. */

@@ -36,7 +36,7 @@ public record GroupedNotes(List<String> services, List<String> texts) {
                 .toList();
     }
 
-    static GroupedNotes aboutProject(String text) {
+    public static GroupedNotes aboutProject(String text) {
         return new GroupedNotes(List.of(), List.of(text));
     }
 }

@@ -5,19 +5,15 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
-import io.skep.swarm.stack.PasswordVariables;
-import io.skep.swarm.stack.PasswordVariables.UnhiddenPassword;
 import io.skep.swarm.stack.StackBlock;
 import io.skep.swarm.stack.adapt.Adaptation;
 import io.skep.swarm.stack.adapt.ComposeProject;
 import io.skep.swarm.stack.adapt.Equivalents;
 import io.skep.swarm.stack.adapt.HostPorts;
-import io.skep.swarm.stack.adapt.PublicPort;
 import io.skep.swarm.stack.adapt.ServiceNote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,17 +44,24 @@ public final class StackAdapter {
 
     /**
      * Fails with a {@link UserError} that names the cause if the project has no equivalent in a swarm.
+     *
+     * @param hasFirewalls whether every host is known to close the ports that are not opened. Otherwise they are not published.
      */
-    public static AdaptedStack adapt(Beside files, List<String> paths, List<SiteRequest> sites) {
-        return new StackAdapter(new ProjectLoader(files, new ProjectFinder(files).find(paths))).adapt(sites);
+    public static AdaptedStack adapt(Beside files, StackRequest request, boolean hasFirewalls) {
+        List<SiteRequest> sites =
+                request.sites().stream().map(SiteRequest::parse).toList();
+        return new StackAdapter(new ProjectLoader(files, new ProjectFinder(files).find(request.composeFiles())))
+                .adapt(sites, request.openPorts(), hasFirewalls);
     }
 
-    private AdaptedStack adapt(List<SiteRequest> requests) {
+    private AdaptedStack adapt(List<SiteRequest> requests, List<String> openPorts, boolean hasFirewalls) {
         ProposedSites sites = ProposedSites.of(project, requests);
+        ProposedPorts ports = ProposedPorts.of(HostPorts.publishable(project, sites.proxied()), openPorts);
+        Optional<List<String>> published =
+                hasFirewalls ? Optional.empty() : Optional.of(ProposedPorts.texts(ports.open()));
         Diagnostics problems = new Diagnostics();
-        List<String> hostPorts = HostPorts.propose(project, sites.proxied());
-        Adaptation undecided =
-                new Adaptation(Adaptation.NEWEST_VERSION, sites.proxied(), List.of(), hostPorts, Map.of(), Map.of());
+        List<String> hostPorts = HostPorts.propose(project, ports.open());
+        Adaptation undecided = Adaptation.withPorts(sites.proxied(), published, hostPorts);
         Equivalents equivalents = new Equivalents(project, undecided, true, Value.NOTHING, problems);
         equivalents.publicPorts().forEach(sites::requireFreeForProxy);
         new PortConflicts(project, hostPorts).check(equivalents.publicPorts(), problems);
@@ -69,6 +72,7 @@ public final class StackAdapter {
         Adaptation adaptation = new Adaptation(
                 Adaptation.NEWEST_VERSION,
                 sites.proxied(),
+                published,
                 equivalents.unpublishedPorts(),
                 hostPorts,
                 directories,
@@ -84,45 +88,36 @@ public final class StackAdapter {
                 volumes.addTo(selection.attributes()),
                 adaptation,
                 sites.sites(),
-                equivalents.publicPorts().stream()
-                        .map(PublicPort::text)
-                        .distinct()
-                        .toList(),
-                equivalents.meshServices(),
+                ports,
+                ports.meshServices(hostPorts),
                 equivalents.edgeServices(),
                 equivalents.data(),
-                notes(equivalents, sites, remaining),
+                notes(equivalents, sites, ports, ports.notes(hostPorts)),
                 remaining.list().stream()
                         .map(ProjectLoader::describe)
                         .distinct()
                         .toList());
     }
 
-    private List<GroupedNotes> notes(Equivalents equivalents, ProposedSites sites, Diagnostics warnings) {
+    private List<GroupedNotes> notes(
+            Equivalents equivalents, ProposedSites sites, ProposedPorts ports, List<ServiceNote> ofPorts) {
         List<ServiceNote> ofServices = Stream.of(
-                        selection.skippedServiceNotes(), equivalents.notes(), volumes.notes(), sites.localUrlNotes())
+                        selection.skippedServiceNotes(),
+                        equivalents.notes(),
+                        ofPorts,
+                        volumes.notes(),
+                        sites.localUrlNotes())
                 .flatMap(List::stream)
                 .toList();
         List<GroupedNotes> notes = new ArrayList<>();
-        selection.notes(equivalents.publicPorts()).stream()
+        selection.notes(ports.open()).stream()
                 .distinct()
                 .map(GroupedNotes::aboutProject)
                 .forEach(notes::add);
         notes.addAll(GroupedNotes.of(
                 ofServices,
                 List.copyOf(project.model().mapping("services").entries().keySet())));
-        passwordNote(warnings).map(GroupedNotes::aboutProject).ifPresent(notes::add);
         return notes;
-    }
-
-    private Optional<String> passwordNote(Diagnostics warnings) {
-        List<String> hidden = PasswordVariables.literalNames(new PasswordVariables(project).find()).stream()
-                .filter(name -> warnings.list().stream()
-                        .noneMatch(warning -> warning.extras().contains(new UnhiddenPassword(name))))
-                .toList();
-        return hidden.isEmpty()
-                ? Optional.empty()
-                : Optional.of("skep does not store or show " + Wording.list(hidden, 5) + ".");
     }
 
     private List<Resource> load(Adaptation adaptation, Diagnostics diagnostics) {

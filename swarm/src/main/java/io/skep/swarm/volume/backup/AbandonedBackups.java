@@ -13,14 +13,17 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schedule.BackupRepository;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.volume.copy.VolumeSnapshots;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,26 +50,40 @@ public final class AbandonedBackups implements PlanCheck {
             if (after != null
                     && (change instanceof Change.Update || change instanceof Change.Replace)
                     && context.observed(change.address()) instanceof Observed.Present before) {
-                compare(context, change.address(), BackupSpec.of(before.values()), BackupSpec.of(after))
+                compare(
+                                context,
+                                change,
+                                before.values(),
+                                after,
+                                scope.desired().apply(Kinds.MOUNT).values())
                         .ifPresent(snapshots -> leftBehind.put(change.address(), snapshots));
             }
         }
         return leftBehind.isEmpty() ? Optional.empty() : Optional.of(new LeftBehind(leftBehind));
     }
 
-    private static Optional<String> compare(ReadContext context, Address backup, BackupSpec before, BackupSpec after)
+    private static Optional<String> compare(
+            ReadContext context, Change change, Entries before, Entries after, Collection<Entries> mounts)
             throws InterruptedException {
-        if (before.repository().known().equals(after.repository().known())) {
+        Address backup = change.address();
+        boolean wasOnHost = BackupRepository.isOnHost(before, mounts);
+        boolean isSamePath = BackupSpec.of(before)
+                .repository()
+                .known()
+                .equals(BackupSpec.of(after).repository().known());
+        // A backup is replaced when its volume moves, and along with its host.
+        if (isSamePath && !(wasOnHost && change instanceof Change.Replace)) {
             return Optional.empty();
         }
         List<Snapshot> former;
         try {
-            former = goodSnapshots(context, backup, before);
+            former = goodSnapshots(context, backup, before, mounts);
         } catch (RemoteException e) {
             context.warnNow(CHECK_SKIPPED, "the former repository of " + backup + " was not read: " + ErrorText.of(e));
             return Optional.empty();
         }
-        if (former.isEmpty() || hasGoodSnapshot(context, backup, after)) {
+        boolean isSamePlace = isSamePath && hostOf(before).equals(hostOf(after));
+        if (former.isEmpty() || (!isSamePlace && hasGoodSnapshot(context, backup, after, mounts))) {
             return Optional.empty();
         }
         return Snapshot.newestGood(former)
@@ -74,19 +91,23 @@ public final class AbandonedBackups implements PlanCheck {
                         + newest.describe(context.now()));
     }
 
-    private static boolean hasGoodSnapshot(ReadContext context, Address backup, BackupSpec spec)
-            throws InterruptedException {
+    private static boolean hasGoodSnapshot(
+            ReadContext context, Address backup, Entries spec, Collection<Entries> mounts) throws InterruptedException {
         try {
-            return !goodSnapshots(context, backup, spec).isEmpty();
+            return !goodSnapshots(context, backup, spec, mounts).isEmpty();
         } catch (RemoteException _) {
             // The repository does not exist yet, or the apply will say why it cannot be opened.
             return false;
         }
     }
 
-    private static List<Snapshot> goodSnapshots(ReadContext context, Address backup, BackupSpec spec)
+    private static List<Snapshot> goodSnapshots(
+            ReadContext context, Address backup, Entries spec, Collection<Entries> mounts)
             throws RemoteException, InterruptedException {
-        return VolumeSnapshots.list(context, backup.as(Kinds.VOLUME), spec).own().stream()
+        return VolumeSnapshots.list(
+                        context, backup.as(Kinds.VOLUME), BackupSpec.of(spec), BackupRepository.isOnHost(spec, mounts))
+                .own()
+                .stream()
                 .filter(Snapshot::isGood)
                 .toList();
     }
@@ -113,14 +134,36 @@ public final class AbandonedBackups implements PlanCheck {
         return found;
     }
 
+    private static Address hostOf(Entries backup) {
+        return Address.parseReference(
+                Kinds.HOST, Values.textOf(backup, Kinds.HOST).orElseThrow());
+    }
+
     private static Diagnostic leftBehind(PlanContext context, Address backup, String snapshots) {
+        Entries before = context.valuesBefore(backup).orElse(Entries.NONE);
+        if (BackupRepository.isOnHost(before, context)) {
+            Address host = hostOf(before);
+            Change change = context.change(host);
+            if (change instanceof Change.Delete
+                    || change instanceof Change.Forget
+                    || change instanceof Change.Replace) {
+                return VolumeWarnings.SNAPSHOTS_LEAVE_WITH_HOST
+                        .about(
+                                List.of(backup, backup.as(Kinds.VOLUME)),
+                                "This plan removes or replaces " + host.label() + ", but the repository of "
+                                        + context.describe(backup) + " is a directory on it, with " + snapshots + ".")
+                        .withHint("First apply with " + host.label()
+                                + " as it is, and with another host for the volume or a"
+                                + " repository on another machine. That backs the volume up there. To bring the earlier"
+                                + " snapshots along, use `restic copy`.");
+            }
+        }
         return VolumeWarnings.SNAPSHOTS_LEFT_BEHIND
                 .about(
                         List.of(backup, backup.as(Kinds.VOLUME)),
                         context.describe(backup) + " gets another repository, in which skep finds no good snapshot of"
-                                + " the volume. Until its first backup there, a lost host means lost data. The former"
+                                + " the volume. The apply backs the volume up to it. The former"
                                 + " repository keeps " + snapshots + ".")
-                .withHint("Check the repository for a typo. If it is right, run `skep volume backup "
-                        + BackupSpec.of(context.spec(backup).orElseThrow()).volume() + "` after this apply.");
+                .withHint("Check the repository for a typo. To bring the earlier snapshots along, use `restic copy`.");
     }
 }

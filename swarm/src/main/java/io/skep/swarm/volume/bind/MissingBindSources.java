@@ -43,8 +43,7 @@ public final class MissingBindSources implements PlanCheck {
             return List.of();
         }
         PlannedSwarm swarm = new PlannedSwarm(context);
-        PlannedPaths paths = new PlannedPaths(
-                context, survey.get(), byHost(PathSetting.desired(context)), byHost(PathSetting.removed(context)));
+        PlannedPaths paths = pathsOf(context);
         BindReport report = new BindReport(context.desiredAddresses(Kinds.HOST));
         services.forEach((address, service) -> {
             Placement placement = swarm.placementOf(service);
@@ -61,6 +60,31 @@ public final class MissingBindSources implements PlanCheck {
             }
         });
         return report.warning().stream().toList();
+    }
+
+    /** Returns how many of a service's bind sources a host may lack after the plan. */
+    public static long countOn(PlanContext context, ServiceSpec service, Address host) {
+        return BindPath.sourcesOf(service).stream()
+                .filter(source -> pathsOf(context).gap(host, source).isPresent())
+                .count();
+    }
+
+    /** Returns whether each of the hosts has a bind source on a file server after the plan. */
+    public static boolean isShared(PlanContext context, String source, List<Address> hosts) {
+        return source.startsWith("/")
+                && hosts.stream()
+                        .allMatch(host -> pathsOf(context).desired().getOrDefault(host, List.of()).stream()
+                                .anyMatch(setting -> setting.shared() && setting.isMountOver(new BindPath(source))));
+    }
+
+    private static PlannedPaths pathsOf(PlanContext context) {
+        return context.once(
+                PlannedPaths.class,
+                () -> new PlannedPaths(
+                        context,
+                        context.survey(BindSurvey.class).orElse(new BindSurvey(Map.of())),
+                        byHost(PathSetting.desired(context)),
+                        byHost(PathSetting.removed(context))));
     }
 
     private static Map<Address, List<PathSetting>> byHost(List<PathSetting> settings) {

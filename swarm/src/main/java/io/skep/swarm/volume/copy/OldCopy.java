@@ -1,6 +1,7 @@
 package io.skep.swarm.volume.copy;
 
 import io.skep.plans.resource.Address;
+import io.skep.plans.schedule.Snapshot;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -68,6 +69,15 @@ public record OldCopy(String name, Address host, long bytes, Cause cause) {
 
     public boolean isStranded() {
         return cause == Cause.STRANDED;
+    }
+
+    /** Returns whether this is the last data of a volume that is gone, as opposed to data that other data has replaced. */
+    public boolean awaitsItsVolume() {
+        return cause == Cause.REMOVED || cause == Cause.DESTROYED;
+    }
+
+    public boolean isOlderThan(Optional<Snapshot> snapshot) {
+        return snapshot.flatMap(saved -> time().filter(saved.time()::isAfter)).isPresent();
     }
 
     private String stamp() {

@@ -96,6 +96,15 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
             return Entries.NONE;
         }
         VolumeLocation location = VolumeLocation.find(context, address, name, host);
+        if (purpose.equals(LOST)) {
+            location = OldCopyReturn.of(backup)
+                    .run(
+                            context,
+                            address,
+                            copy,
+                            location,
+                            () -> snapshots(context).select(snapshot));
+        }
         if (purpose.equals(LOST) && location.newest().isPresent()) {
             context.progress("volume " + name + " has its data, so nothing is restored");
             new VolumeMove(context, List.of(location), host).run(/* start= */ true, unawaited());

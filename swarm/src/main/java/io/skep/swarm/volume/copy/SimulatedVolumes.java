@@ -22,6 +22,8 @@ public record SimulatedVolumes(
     private static final long FREE_BYTES = 50_000_000_000L;
     private static final String ROOT = "/var/lib/docker/volumes/";
 
+    private static final String USED = "/skep-used";
+
     /** The files of a simulated host. */
     public interface Disk {
         Optional<String> read(String path);
@@ -113,6 +115,10 @@ public record SimulatedVolumes(
             case "copies", "inventory" -> {
                 return describeOldCopies("") + describeCompleteCopies();
             }
+            case "sources" -> {
+                return describeSources(arguments) + describeUnused();
+            }
+            case "used" -> files.write(ROOT + name + USED, Optional.of(arguments.getFirst()));
             case "strand" -> {
                 files.write(strandedFile(arguments.getFirst()), Optional.of("stranded"));
                 return retire(name, arguments.getFirst());
@@ -130,6 +136,10 @@ public record SimulatedVolumes(
             }
             case "rename_old" -> renameOldCopy(arguments.getFirst(), name);
             case "erase_old" -> removeOldCopy(arguments.getFirst());
+            case "unmark" -> {
+                files.write(marker(name), Optional.empty());
+                files.write(seriesFile(name), Optional.empty());
+            }
             case "release" -> files.write(unkeptFile(name), Optional.of(""));
             case "read", "measure" -> {
                 return describe(name, action.equals("measure"));
@@ -179,7 +189,7 @@ public record SimulatedVolumes(
                 files.write(incoming, Optional.empty());
                 files.read(marker(name)).ifPresent(_ -> remove(name));
             }
-            case "users", "keep", "own", "unlink", "key", "flush", "stop", "idle", "size" -> {}
+            case "users", "create", "keep", "own", "unlink", "key", "flush", "stop", "idle", "size" -> {}
             default -> throw new IllegalStateException("simulated hosts do not support the action " + action);
         }
         return "";
@@ -202,6 +212,35 @@ public record SimulatedVolumes(
                         .orElse(""));
         String sizes = "=size " + data.orElse("").length() + "\n=free " + (files.isFull() ? 0 : FREE_BYTES) + "\n";
         return answer + describeOldCopies(name + ".old-") + (measure ? sizes : "");
+    }
+
+    /** No simulated task writes, so a source without files stands for one whose content is not known. */
+    private String describeSources(List<String> sources) {
+        return sources.stream()
+                .filter(source -> source.startsWith("/")
+                        ? !files.pathsStartingWith(source + "/").isEmpty()
+                        : hasData(source))
+                .map(source -> "=files " + source + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private boolean hasData(String name) {
+        return !files.read(dataFile(name)).orElse("").isEmpty();
+    }
+
+    /** The note of a simulated volume stays under its name when the data becomes an old copy. */
+    private String describeUnused() {
+        return files.pathsStartingWith(ROOT).stream()
+                .filter(path -> path.endsWith(USED))
+                .map(path -> path.substring(ROOT.length(), path.lastIndexOf('/')))
+                .filter(name -> files.read(marker(name)).isEmpty())
+                .filter(name -> hasData(name)
+                        || oldCopies(name + ".old-").stream()
+                                .anyMatch(old -> hasData(old)
+                                        && files.read(removedFile(old)).isPresent()))
+                .map(name ->
+                        "=unused " + name + " " + files.read(ROOT + name + USED).orElse("") + "\n")
+                .collect(Collectors.joining());
     }
 
     private List<String> oldCopies(String prefix) {

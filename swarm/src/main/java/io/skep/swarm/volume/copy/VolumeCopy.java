@@ -51,7 +51,7 @@ public record VolumeCopy(Address host, String root, String name) {
             return new Answer(Scripts.answers(lines));
         }
 
-        List<String> all(String key) {
+        public List<String> all(String key) {
             return values.getOrDefault(key, List.of());
         }
 
@@ -132,8 +132,15 @@ public record VolumeCopy(Address host, String root, String name) {
         return Answer.of(query(context, measure ? "copies" : "inventory").lines());
     }
 
-    private String query(ReadContext context, String action) throws RemoteException, InterruptedException {
-        Command command = Command.readOnly(words(action, List.of()));
+    /** Reads which of these volumes and paths have files, and which other volumes a new service may be meant to have. */
+    public Answer readSources(ReadContext context, List<String> sources) throws RemoteException, InterruptedException {
+        return Answer.of(
+                query(context, "sources", sources.toArray(String[]::new)).lines());
+    }
+
+    private String query(ReadContext context, String action, String... arguments)
+            throws RemoteException, InterruptedException {
+        Command command = Command.readOnly(words(action, List.of(arguments)));
         CommandResult result = context.connectReadOnly(host).query(command.withTimeout(READ_TIMEOUT));
         requireSuccess(result.exitCode(), result.stderr().lines().toList());
         return result.stdout();

@@ -13,6 +13,7 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -137,9 +138,16 @@ public final class VolumeGate {
     List<SwarmService> running() throws RemoteException, InterruptedException {
         List<SwarmService> running = new ArrayList<>();
         for (SwarmService service : services) {
-            if (Managers.execute(context, manager -> SwarmTask.ofService(manager, service.id())).stream()
-                    .anyMatch(SwarmTask::runsAsDesired)) {
-                running.add(service);
+            try {
+                if (Managers.execute(context, manager -> SwarmTask.ofService(manager, service.id())).stream()
+                        .anyMatch(SwarmTask::runsAsDesired)) {
+                    running.add(service);
+                }
+            } catch (EngineError error) {
+                // Another step may have removed the service since it was listed.
+                if (error.status() != 404) {
+                    throw error;
+                }
             }
         }
         return running;

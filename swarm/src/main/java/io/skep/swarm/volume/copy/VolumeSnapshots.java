@@ -25,9 +25,17 @@ public final class VolumeSnapshots {
      */
     public static SnapshotListing list(ReadContext context, Address volume, BackupSpec spec)
             throws RemoteException, InterruptedException {
+        return list(context, volume, spec, /* isOnHost= */ false);
+    }
+
+    /** Lists the snapshots. With {@code isOnHost}, asks no manager, whose directory would be another repository. */
+    public static SnapshotListing list(ReadContext context, Address volume, BackupSpec spec, boolean isOnHost)
+            throws RemoteException, InterruptedException {
         List<Address> hosts = Stream.concat(
                         Stream.of(Address.parseReference(Kinds.HOST, spec.host())),
-                        NodeOutputs.storedManagers(context).stream().map(Address::host))
+                        NodeOutputs.storedManagers(context).stream()
+                                .map(Address::host)
+                                .filter(_ -> !isOnHost))
                 .distinct()
                 .filter(host -> context.reachability(host).machineAnswers())
                 .limit(3)

@@ -16,8 +16,8 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ErrorText;
-import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.impact.PlannedSwarm;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.KnownImageVolumes;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.mount.ImageVolumes;
@@ -25,21 +25,23 @@ import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.TaskFiles;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.copy.VolumeOutputs;
-import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns if a plan ends a task that has files in an anonymous volume. See {@link ImageVolumes}. A service with a declared
- * volume is meant to keep its data, so every plan warns of its anonymous volumes.
+ * Reads what a plan must know about {@link ImageVolumes}, and refuses a new mount that an image's {@code VOLUME} would leave without
+ * the service's data.
  */
 public final class AnonymousVolumes implements PlanCheck {
-    /** Reads the images of the services with declared volumes, and the files of the tasks that a plan may end. */
+    /** Reads the images of the services with mounts, and the files of the tasks that a plan may end. */
     public static final Survey<?> SURVEY = Survey.ofChanges(ImageVolumes.class, AnonymousVolumes::findImageVolumes);
 
     /** Reads the files of all tasks for a command, which may end tasks although it has no changes. */
@@ -71,16 +73,18 @@ public final class AnonymousVolumes implements PlanCheck {
             LocalVolumeSpec.ifLocal(spec).ifPresent(volume -> hostByVolume.put(volume.name(), volume.hostAddress()));
         }
         used.forEach(volume -> hostByVolume.put(volume.name(), volume.hostAddress()));
-        Map<Address, List<String>> uncovered =
-                hostByVolume.isEmpty() ? Map.of() : uncoveredByService(context, scope, hostByVolume);
-        boolean hasChanges = !changes.stream().allMatch(Change.NoOp.class::isInstance);
-        List<Address> hosts = hasChanges
-                ? TaskFiles.hostsToSearch(context)
-                : used.stream().map(LocalVolumeSpec::hostAddress).distinct().toList();
-        List<TaskFiles> written = TaskFiles.search(context, hosts, scope.parallelism());
-        return uncovered.isEmpty() && written.isEmpty()
+        Set<Address> changed = changes.stream()
+                .filter(change -> !(change instanceof Change.NoOp))
+                .map(Change::address)
+                .collect(Collectors.toSet());
+        Map<Address, List<String>> belowMounts = belowMountsByService(context, scope, hostByVolume, changed);
+        TaskFiles.Search tasks = TaskFiles.search(
+                context, changed.isEmpty() ? List.of() : TaskFiles.hostsToSearch(context), scope.parallelism());
+        return belowMounts.isEmpty()
+                        && tasks.written().isEmpty()
+                        && tasks.unsearched().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ImageVolumes(uncovered, written));
+                : Optional.of(new ImageVolumes(belowMounts, tasks));
     }
 
     /** A refresh cannot locate a volume while the swarm has no leader, but the tasks on its last host still run. */
@@ -95,14 +99,21 @@ public final class AnonymousVolumes implements PlanCheck {
                 .filter(spec -> context.observed(spec.hostAddress().engine()) instanceof Observed.Present);
     }
 
-    private static Map<Address, List<String>> uncoveredByService(
-            ReadContext context, SurveyScope scope, Map<String, Address> hostByVolume) throws InterruptedException {
-        List<Map.Entry<Address, Entries>> services =
-                List.copyOf(scope.desired().apply(Kinds.SERVICE).entrySet());
+    /** Looks at the services that change, and at those whose volumes may have backups. */
+    private static Map<Address, List<String>> belowMountsByService(
+            ReadContext context, SurveyScope scope, Map<String, Address> hostByVolume, Set<Address> changed)
+            throws InterruptedException {
+        List<Map.Entry<Address, Entries>> services = scope.desired().apply(Kinds.SERVICE).entrySet().stream()
+                .filter(service -> !ImageVolumes.dataTargets(service.getValue()).isEmpty())
+                .filter(service -> changed.contains(service.getKey())
+                        || !LocalVolumeSpec.declaredIn(ServiceSpec.of(service.getValue()))
+                                .isEmpty())
+                .toList();
         List<List<String>> paths = FanOut.map(
                 services,
                 scope.parallelism(),
-                service -> uncovered(context, ServiceSpec.of(service.getValue()), hostByVolume));
+                service -> ImageVolumes.belowMounts(
+                        service.getValue(), pathsOfImage(context, ServiceSpec.of(service.getValue()), hostByVolume)));
         Map<Address, List<String>> byService = new TreeMap<>();
         for (int index = 0; index < services.size(); index++) {
             if (!paths.get(index).isEmpty()) {
@@ -113,86 +124,48 @@ public final class AnonymousVolumes implements PlanCheck {
     }
 
     /**
-     * Returns the {@code VOLUME} paths of a service's image that no mount covers. It inspects the image on the volume's
-     * host, or else on a manager. If neither has the image yet, the apply makes this check.
+     * Returns the {@code VOLUME} paths of a service's image. It inspects the image on its volume's host, or else on a manager. If
+     * neither has the image yet, and it is not well known, the apply makes this check.
      */
-    private static List<String> uncovered(ReadContext context, ServiceSpec service, Map<String, Address> hosts)
+    private static Collection<String> pathsOfImage(ReadContext context, ServiceSpec service, Map<String, Address> hosts)
             throws InterruptedException {
+        ImageName image = new ImageName(service.image().known().orElse(""));
         Optional<Address> host = LocalVolumeSpec.declaredIn(service).stream()
                 .flatMap(name -> Stream.ofNullable(hosts.get(name)))
+                .filter(each -> context.observed(each.engine()) instanceof Observed.Present)
                 .findFirst();
-        if (host.isEmpty()) {
-            return List.of();
-        }
+        Optional<Collection<String>> paths = Optional.empty();
         try {
-            Optional<List<String>> paths = context.observed(host.get().engine()) instanceof Observed.Present
-                    ? ImageVolumes.read(HostEngines.reader(context, host.get()), service)
-                    : Optional.empty();
+            if (host.isPresent()) {
+                paths = ImageVolumes.read(HostEngines.reader(context, host.get()), image);
+            }
             Optional<Managers.SearchResult.Reached> manager = Managers.remembered(context);
             if (paths.isEmpty() && manager.isPresent()) {
-                paths = ImageVolumes.read(manager.get().engine(), service);
+                paths = ImageVolumes.read(manager.get().engine(), image);
             }
-            return paths.orElse(List.of());
         } catch (RemoteException e) {
             context.warnNow(CHECK_SKIPPED, "the volumes that an image declares were not checked: " + ErrorText.of(e));
-            return List.of();
         }
+        return paths.orElseGet(() -> KnownImageVolumes.of(image));
     }
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
         List<Diagnostic> warnings = new ArrayList<>();
-        Map<Address, List<String>> uncovered =
-                context.survey(ImageVolumes.class).map(ImageVolumes::uncovered).orElse(Map.of());
-        uncovered.forEach((service, paths) -> paths.forEach(path -> warnings.add(
-                ImageVolumes.warning(service, context.describe(service), desired(context, service), path))));
-
-        List<TaskFiles> written = ImageVolumes.writtenBefore(context);
-        List<TaskFiles> erased = written.isEmpty() ? List.of() : new PlannedSwarm(context).erasedFiles();
-        FilesAtRisk.byService(erased).forEach(files -> warnings.add(lossWarning(context, files)));
-        List<TaskFiles> remaining = written.stream()
-                .filter(files -> !erased.contains(files) && isBesideDeclaredVolume(context, files))
-                .toList();
-        FilesAtRisk.byService(remaining)
-                .forEach(files -> warnings.add(warning(context, files, "The next task starts without them.")));
+        context.survey(ImageVolumes.class)
+                .map(ImageVolumes::belowMounts)
+                .orElse(Map.of())
+                .forEach((service, paths) -> paths.forEach(path -> warnings.add(warning(context, service, path))));
         return warnings;
     }
 
-    private static ServiceSpec desired(PlanContext context, Address service) {
-        return ServiceSpec.of(context.spec(service).orElse(Entries.NONE));
-    }
-
-    private static boolean isBesideDeclaredVolume(PlanContext context, TaskFiles files) {
-        return servicesNamed(context, files.service()).stream()
-                .map(service -> desired(context, service))
-                .anyMatch(spec -> !LocalVolumeSpec.declaredIn(spec).isEmpty() && !files.isKeptBy(spec));
-    }
-
-    private static Diagnostic lossWarning(PlanContext context, FilesAtRisk atRisk) {
-        String end = atRisk.files().stream()
-                .map(TaskFiles::host)
-                .filter(context.effects()::interrupts)
-                .findFirst()
-                .map(host -> "That task ends when " + host.label() + " goes out of service")
-                .orElse("This plan may end that task");
-        return warning(context, atRisk, end + ", and no other task gets them.")
-                .withSummary("Data will be lost for good");
-    }
-
-    private static List<Address> servicesNamed(PlanContext context, String name) {
-        return context.addresses(Kinds.SERVICE).stream()
-                .filter(service -> ObjectNames.dockerName(service).equals(name))
-                .toList();
-    }
-
-    private static Diagnostic warning(PlanContext context, FilesAtRisk atRisk, String consequence) {
-        List<Address> services = servicesNamed(context, atRisk.service());
-        boolean isRemoved = services.stream().anyMatch(service -> context.change(service) instanceof Change.Delete);
-        return VolumeWarnings.DATA_IN_ANONYMOUS_VOLUME
-                .about(
-                        services,
-                        "A task of the service " + atRisk.service() + " has written files to " + atRisk.paths()
-                                + ", which no declared volume holds. " + consequence)
-                .withHint(services.isEmpty() || isRemoved ? atRisk.howToCopy() : atRisk.howToKeep());
+    /** Only a new mount is refused. The files of a service that runs are kept where they are. */
+    private static Diagnostic warning(PlanContext context, Address service, String path) {
+        Diagnostic warning = ImageVolumes.warning(
+                service, context.describe(service), context.spec(service).orElse(Entries.NONE), path);
+        boolean isNew = context.change(service).builds()
+                && ImageVolumes.dataTargets(context.valuesBefore(service).orElse(Entries.NONE)).stream()
+                        .noneMatch(target -> path.startsWith(target + "/"));
+        return isNew ? warning : warning.withoutRefusal();
     }
 }

@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2016,SC2086
-# Prints "=files JSON" for each volume of a running task that has a generated name, and a file from after the task's start.
+# Prints "=files JSON" for each volume of a running task that has a generated name, and a file from after the task's start,
+# or will get one when the task stops.
 # The engine copies the image's files before it writes the container's hostname file, so those do not count.
 set -euf
 export LC_ALL=C DOCKER_HOST=unix:///var/run/docker.sock HOME="${HOME:-/root}"
@@ -7,6 +8,9 @@ unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION
 tab=$(printf '\t')
 
 place='{{$task.State.Pid}}{{"\t"}}{{$task.HostnamePath}}{{"\t"}}{{or .Source "-"}}{{"\t"}}{{.Destination}}{{"\t"}}'
+# Redis writes its first file when it stops, unless an empty argument, as in --save "", turns that off.
+saves='{{range $task.Config.Env}}{{if eq (index (split . "=") 0) "REDIS_VERSION" "VALKEY_VERSION"}}{{$when = "at-stop"}}{{end}}{{end}}'
+saves='{{$when := "-"}}{{if eq .Destination "/data"}}'$saves'{{range $task.Args}}{{if not .}}{{$when = "-"}}{{end}}{{end}}{{end}}{{$when}}{{"\t"}}'
 owner='"task":{{json (index $labels "com.docker.swarm.task.id")}},"service":{{json (index $labels "com.docker.swarm.service.name")}}'
 stack='"stack":{{json (index $labels "com.docker.stack.namespace")}}'
 volume='"volume":{{json .Name}},"path":{{json .Destination}}'
@@ -14,7 +18,7 @@ volume='"volume":{{json .Name}},"path":{{json .Destination}}'
 mount='{"source":{{json .Source}},"target":{{json .Target}}{{with .VolumeOptions}},"labels":{{json .Labels}}{{end}} }'
 mounts='"mounts":[{{range $index, $_ := $task.HostConfig.Mounts}}{{if $index}},{{end}}'$mount'{{end}}]'
 format='{{$task := .}}{{$labels := .Config.Labels}}{{range .Mounts}}{{if eq (len .Name) 64}}'
-format="$format$place{ $owner,$stack,$volume,$mounts }{{println}}{{end}}{{end}}"
+format="$format$place$saves{ $owner,$stack,$volume,$mounts }{{println}}{{end}}{{end}}"
 
 describe() {
     tasks=$(docker ps --quiet --filter label=com.docker.swarm.task) || return
@@ -34,8 +38,9 @@ first_written() ( # PID HOSTNAME-FILE DIRECTORY TARGET
 
 # A task can end between the two calls.
 volumes=$(describe 2> /dev/null) || volumes=$(describe)
-printf '%s\n' "$volumes" | while IFS=$tab read -r pid started directory target json; do
-    if [ -d "$directory" ] && [ -n "$(first_written "$pid" "$started" "$directory" "$target")" ]; then
+printf '%s\n' "$volumes" | while IFS=$tab read -r pid started directory target saves json; do
+    [ -d "$directory" ] || continue
+    if [ "$saves" = at-stop ] || [ -n "$(first_written "$pid" "$started" "$directory" "$target")" ]; then
         printf '=files %s\n' "$json"
     fi
 done

@@ -6,7 +6,7 @@
 # replaced on a full disk. Generation 0 marks a copy that is being deleted. Data arrives in a second volume, which no task mounts.
 # The link skep-series names the series of the data's snapshots. It changes when the data is created or restored.
 # The old copy of a volume that was removed or destroyed has the link skep-removed, which says which, until the host has a volume of
-# that name again. A copy that was stranded on this host has the link skep-stranded.
+# that name again. A copy that was stranded on this host has the link skep-stranded. The link skep-used says what the data is for.
 set -euf
 IFS='
 '
@@ -40,7 +40,8 @@ say() { printf '=%s %s\n' "$1" "${2-}"; }
 say_each() { for each in $2; do say "$1" "$each"; done; }
 die() { printf '%s\n' "$1" >&2; exit 1; }
 generation() { readlink "$1/skep-copy" || :; }
-has_data() { [ -n "$(find "$volume/_data" -mindepth 1 2> /dev/null | head -n 1)" ]; }
+has_files() { [ -n "$(find "$1" -mindepth 1 2> /dev/null | head -n 1)" ]; }
+has_data() { has_files "$volume/_data"; }
 bytes() { if [ -d "$1" ]; then echo $(($(du -sk "$1" 2> /dev/null | cut -f 1) * 1024)); else echo 0; fi; }
 say_free() { say free $(($(df -Pk "$root" | awk 'NR == 2 { print $4 }') * 1024 + $(bytes "$incoming"))); }
 flush() { sync -f "$root" 2> /dev/null || sync; }
@@ -107,7 +108,7 @@ rename() {
 }
 
 retire() {
-    [ -n "$(generation "$volume")" ] || has_data || { rm -f "$volume/skep-series"; return; }
+    [ -n "$(generation "$volume")" ] || has_data || { rm -f "$volume/skep-series" "$volume/skep-used"; return; }
     old=$name.old-$(date -u +%Y%m%d-%H%M%S)
     while [ -e "$root/$old" ]; do sleep 1; old=$name.old-$(date -u +%Y%m%d-%H%M%S); done
     rename "$name" "$old"
@@ -146,7 +147,7 @@ settle() {
     if [ "$(generation "$volume")" = 0 ]; then
         release "$name"
         find "$volume/_data" -mindepth 1 -maxdepth 1 -exec rm -rf {} +
-        rm -f "$volume/skep-series" "$volume/skep-copy"
+        rm -f "$volume/skep-series" "$volume/skep-used" "$volume/skep-copy"
         unregister "$name"
     fi
     if [ -n "$(generation "$incoming")" ]; then
@@ -275,6 +276,28 @@ inventory | copies) # of every volume. The second also measures the old copies.
         number=$(readlink "$marker") || continue
         say complete "${each##*/} $number $(readlink "$each/skep-series" || echo 0) $timer"
     done ;;
+sources) # VOLUME-OR-PATH... The files of a volume with a driver or options cannot be seen from here.
+    drivers=$(docker volume ls --format '{{.Name}} {{.Driver}}')
+    for each in "$@"; do
+        case $each in /*) data=$each ;; *) data=$root/$each/_data ;; esac
+        if [ -e "$data" ] && [ ! -d "$data" ]; then say single "$each"
+        elif has_files "$data/"; then say files "$each"
+        elif [ "$data" = "$each" ] || { [ ! -e "$root/$each/opts.json" ] && ! echo "$drivers" | grep -v ' local$' | grep -q "^$each "; }; then say empty "$each"
+        fi
+    done
+    for link in $(set +f; printf '%s\n' "$root"/*/skep-used); do
+        each=${link%/*}
+        used=$(readlink "$link") || continue
+        if [ -n "$(generation "$each")" ] || ! has_files "$each/_data"; then continue; fi
+        case ${each##*/} in *.old-[0-9]*) [ -L "$each/skep-removed" ] || continue ;; esac
+        each=${each##*/}
+        [ -n "$(docker ps --quiet --filter "volume=$each")" ] || say unused "${each%.old-[0-9]*} $used"
+    done
+    for line in $(docker volume ls --filter label=com.docker.compose.volume --format '{{.Name}} {{.Label "com.docker.compose.volume"}}'); do
+        ! has_files "$root/${line%% *}/_data" || say compose "$line $(docker ps --all --filter "volume=${line%% *}" \
+            --format '{{or (.Label "com.docker.compose.service") "-"}}' | tr '\n' ' ')"
+    done ;;
+used) [ ! -d "$volume" ] || ln -sfn "$1" "$volume/skep-used" ;; # NOTES
 mark) # GENERATION, and SERIES unless the copy is marked already
     begin
     [ -d "$volume/_data" ] || docker volume create "$name" > /dev/null
@@ -294,7 +317,12 @@ own) # OWNER MODE EVEN-WITH-FILES. The first two may be empty.
     [ -z "$1" ] || chown "$1" "$volume/_data"
     [ -z "$2" ] || chmod "00$2" "$volume/_data" ;;
 keep) begin; [ -z "$(generation "$volume")" ] || keep "$name" ;;
+create) begin; [ -d "$volume/_data" ] || docker volume create "$@" "$name" > /dev/null ;; # --label=KEY=VALUE...
 release) release "$name" ;;
+unmark) # The volume stays, as one that skep has not taken over.
+    begin; discard; close
+    rm -f "$volume/skep-copy" "$volume/skep-series"
+    release "$name" ;;
 key)
     begin; close
     command -v rsync > /dev/null || die 'rsync is not installed'

@@ -21,7 +21,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
-import io.skep.swarm.image.build.ImageType.PinnedContext;
 import io.skep.swarm.image.context.PreloadArchive;
 import io.skep.swarm.image.transfer.EngineLocation;
 import io.skep.swarm.image.transfer.ImageSource;
@@ -288,9 +287,9 @@ class BuildAndCopyTest {
         String digest = write(dockerfile);
         Entries outputs = Values.textEntries(
                 new TreeMap<>(Map.of("name", IMAGE.text(), "builder", "host.a", "context_digest", digest)));
-        return !PinnedContext.read(context, ImageSpec.of(spec), ImageOutputs.of(outputs))
-                .digest()
-                .equals(digest);
+        RefreshTarget stored =
+                new RefreshTarget(Address.of("image", "app"), Optional.of(spec), Optional.of(spec), outputs);
+        return !PinnedContext.read(context, spec, stored).get("context_digest").equals(Values.text(digest));
     }
 
     private String write(String dockerfile) throws IOException {

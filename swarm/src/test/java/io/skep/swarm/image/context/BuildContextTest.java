@@ -77,6 +77,27 @@ class BuildContextTest {
     }
 
     @Test
+    void the_archive_has_none_of_skeps_files() throws IOException {
+        String header =
+                "{\n  \"format_version\" : 9,\n  \"checksum\" : \"sha256:" + "0".repeat(64) + "\",\n  \"%s\" : {}}";
+        Files.writeString(directory.resolve("Dockerfile"), "FROM scratch");
+        Files.writeString(directory.resolve("other.json"), header.formatted("items"));
+        String before = digest();
+
+        Files.writeString(directory.resolve("a.auto.skepvars"), "canary");
+        Files.writeString(directory.resolve("skep.skepvars~"), "canary");
+        Files.writeString(directory.resolve("next"), header.formatted("plan") + "canary");
+        Files.writeString(directory.resolve("old"), "{\"sealed\":1,\"kind\":\"state\",\"lineage\":\"canary\"}");
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        BuildContext.read(directory, "Dockerfile").pack(packed);
+
+        assertThat(digest()).isEqualTo(before);
+        assertThat(packed.toString(StandardCharsets.ISO_8859_1))
+                .contains("other.json")
+                .doesNotContain("canary");
+    }
+
+    @Test
     void packs_exceptions_inside_excluded_directories_and_never_the_state() throws IOException {
         write("Dockerfile", "FROM scratch");
         write(".dockerignore", "Dockerfile\nvendor\n!**/keep");

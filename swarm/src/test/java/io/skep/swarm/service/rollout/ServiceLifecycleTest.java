@@ -324,6 +324,14 @@ class ServiceLifecycleTest {
     }
 
     @Test
+    void expects_no_virtual_ip_or_name_on_the_hosts_network() throws Exception {
+        Fleet fleet = fleet();
+        fleet.context.run(create(spec(1).with("networks", Values.texts(List.of("host")))));
+        assertThat(fleet.context.lines()).noneMatch(line -> line.startsWith("warning"));
+        assertThat(fleet.engine("a").commands()).noneMatch(line -> line.contains("nsenter"));
+    }
+
+    @Test
     void uses_readable_probe_commands() {
         assertThat(ConnectivityCheck.tcpProbeCommand("10.0.0.10", 8080))
                 .hasToString("timeout 3 bash -c 'exec 3<>/dev/tcp/10.0.0.10/8080'");

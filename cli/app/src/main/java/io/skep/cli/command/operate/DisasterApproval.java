@@ -29,7 +29,7 @@ final class DisasterApproval {
             if (autoApprove) {
                 return Optional.empty();
             } else if (run.session().output().canPrompt()) {
-                return prompt.ask(run.commandLine(command) + " -auto-approve");
+                return prompt.ask(run.commandLine(run.withConsent(command)) + " -auto-approve");
             }
             run.print("Canceled. Nothing was changed.");
             run.advise(NextStep.manual("To confirm without a prompt, add -auto-approve."));

@@ -69,10 +69,7 @@ public final class RollbackCommand extends TopologyCommand {
         if (options.output().json()) {
             out().println(JsonWriter.toJson(view.json()));
         } else {
-            run.print(
-                    steps.isEmpty()
-                            ? "No changes. The " + release.subject() + " already runs its previous complete release."
-                            : view.text());
+            run.print(steps.isEmpty() ? view.withoutChanges() : view.text());
         }
         if (steps.isEmpty()) {
             return ExitCode.SUCCESS;

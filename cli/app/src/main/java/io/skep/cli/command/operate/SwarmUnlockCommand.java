@@ -13,21 +13,26 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.cluster.StoredUnlockKey;
 import io.skep.swarm.cluster.recovery.LockedManagers;
 import io.skep.swarm.cluster.recovery.UnlockManagers;
 import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.Cluster;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /**
- * Implements {@code skep swarm unlock}, which unlocks autolocked managers with a key that the user saved. It is needed
+ * Implements {@code skep swarm unlock}, which unlocks autolocked managers with a saved key. It is needed
  * when no unlocked manager is left to provide the key.
  */
 @Command(
         name = "unlock",
-        description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
+        description = {
+            "Unlock autolocked managers with SKEP_UNLOCK_KEY.",
+            "Without it, skep uses its own copy of the key. Needed only when all managers are locked."
+        },
         footer = "  skep swarm unlock")
 @UsesFlags({SessionFlags.PARALLELISM, SessionFlags.LOCKING})
 public final class SwarmUnlockCommand extends TopologyCommand {
@@ -42,7 +47,7 @@ public final class SwarmUnlockCommand extends TopologyCommand {
         if (locked.nodes().isEmpty()) {
             return reportNoneLocked(run, cluster, locked.failures());
         }
-        requireKey(locked.nodes().getFirst());
+        requireKey(locked.nodes().getFirst(), cluster.view().dataDirectory());
         ChosenSteps steps = ChosenSteps.inOrder(List.of(new UnlockManagers(Cluster.ADDRESS)))
                 .exemptFrom(Exemption.DISASTER);
         Optional<ExitCode> failure = run.execute(cluster, steps, Approval.NONE, NextStep.skep("swarm", "unlock"));
@@ -66,10 +71,12 @@ public final class SwarmUnlockCommand extends TopologyCommand {
         return ExitCode.FAILED;
     }
 
-    private void requireKey(Address manager) {
-        if (skep().environment().getOrDefault(Autolock.KEY_VARIABLE, "").isBlank()) {
+    private void requireKey(Address manager, Path dataDirectory) {
+        if (skep().environment().getOrDefault(Autolock.KEY_VARIABLE, "").isBlank()
+                && !new StoredUnlockKey(dataDirectory).exists()) {
             throw new UserError(
-                    manager.label() + " is locked, and " + Autolock.KEY_VARIABLE + " is not set.",
+                    manager.label() + " is locked, and " + Autolock.KEY_VARIABLE
+                            + " is not set. skep has no copy of the key on this machine.",
                     Autolock.UNLOCK_STEPS);
         }
     }

@@ -134,7 +134,7 @@ public final class VolumeCommand extends CommandGroup {
             name = "backup",
             description = {
                 "Back up a volume now. This snapshot pushes out no other.",
-                "This stops the volume's tasks if its backup block has stop = true. The backup continues if skep is interrupted."
+                "Tasks that are writing to the volume pause briefly, or stop if its backup block has stop = true. The backup continues if skep is interrupted."
             },
             footer = "  skep volume backup db")
     @UsesFlags({SessionFlags.PARALLELISM, SessionFlags.LOCKING, SessionFlags.IMPACT})

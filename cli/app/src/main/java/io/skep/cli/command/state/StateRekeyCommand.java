@@ -11,11 +11,7 @@ import io.skep.plans.core.keys.KeyDirectory;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.BackendStateStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -54,36 +50,14 @@ public final class StateRekeyCommand extends EvaluatingCommand {
                         + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
             }
         }
-        if (backend.encryption().isEnabled()) {
-            warnAboutOldCopies(backend);
+        if (backend.encryption().isEnabled() && backend.settings().backend().isPresent()) {
+            warnOfCopy("Any backups or old versions that the backend itself keeps were not re-encrypted,"
+                    + " so they may be readable without the current key. Delete them in the backend.");
         }
         return ExitCode.SUCCESS.number();
     }
 
     private void warnOfCopy(String detail) {
         out().println(WarningLine.of(CommandWarnings.STATE_COPY_NOT_REKEYED.of(detail)));
-    }
-
-    /** Warns about copies of the state that are still readable without the new key. */
-    private void warnAboutOldCopies(BackendConfig backend) {
-        Path directory = backend.workspace().directory();
-        if (Files.isDirectory(directory)) {
-            // `skep state migrate` leaves state-migrated behind, and the upgrade from the first state format leaves
-            // files named format-1.*.
-            try (Stream<Path> files = Files.walk(directory, 2)) {
-                files.filter(file ->
-                                directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))
-                        .sorted()
-                        .forEach(file -> warnOfCopy("The backup " + skep().displayPath(file)
-                                + " was not re-encrypted, so it may be readable without the current key."
-                                + " Delete it if you no longer need it."));
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot read the directory " + directory, e);
-            }
-        }
-        if (backend.settings().backend().isPresent()) {
-            warnOfCopy("Any backups or old versions that the backend itself keeps were not re-encrypted,"
-                    + " so they may be readable without the current key. Delete them in the backend.");
-        }
     }
 }

@@ -18,9 +18,11 @@ import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.Value;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
@@ -43,7 +45,11 @@ public final class ConsoleCommand extends EvaluatingCommand {
         Diagnostics diagnostics = new Diagnostics();
         DeferredValues state = DeferredValues.ofState(
                 new TopologyValueResolver(
-                        skep().directory(), skep().environment(), skep().providerCatalog(), TreeMap::new),
+                        skep().directory(),
+                        skep().environment(),
+                        skep().providerCatalog(),
+                        List.of(new EnvFileSecrets(skep().directory())),
+                        TreeMap::new),
                 skep().state().orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep().environment(), diagnostics)

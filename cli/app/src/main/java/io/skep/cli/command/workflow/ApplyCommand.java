@@ -84,7 +84,7 @@ public final class ApplyCommand extends TopologyCommand {
                             + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
         Plan plan = session.loadSavedPlan(planFile);
-        session.planner().requireNoHazard(plan);
+        session.planner().requireConsentToSaved(plan);
         session.reporter().diagnostics(EditedSources.check(plan, session.skep().directory()), Sources.NONE);
         return new ApplyWorkflow(session, autoApprove, !skipPreflight)
                 .apply(

@@ -5,6 +5,7 @@ import io.skep.cli.starter.ComposeStarter.StarterReport;
 import io.skep.cli.starter.StarterHost;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.failure.UserError;
+import io.skep.swarm.stack.propose.StackRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,14 @@ final class InitCompose {
     private final List<String> sites = new ArrayList<>();
 
     @Option(
+            names = "--open",
+            paramLabel = "PORT",
+            split = ",",
+            description =
+                    "Open this published port of the Compose file to everyone, such as 2222 or 53/udp. Default: only 80 and 443.")
+    private final List<String> openPorts = new ArrayList<>();
+
+    @Option(
             names = "--driver",
             paramLabel = "NAME",
             description = "With -compose, create the hosts with a cloud's driver, lab or simulated.")
@@ -37,8 +46,8 @@ final class InitCompose {
 
     /** Returns whether there is a Compose file. Fails if the options do not fit together. */
     boolean isRequested() {
-        if (files.isEmpty() && (!sites.isEmpty() || driver != null)) {
-            throw new UserError("-site and -driver need a Compose file. Add -compose=compose.yaml.");
+        if (files.isEmpty() && (!sites.isEmpty() || !openPorts.isEmpty() || driver != null)) {
+            throw new UserError("-site, -open and -driver need a Compose file. Add -compose=compose.yaml.");
         }
         if (count != null && (driver == null || count < 1)) {
             throw new UserError("-count needs -driver, and must be at least 1.");
@@ -55,11 +64,11 @@ final class InitCompose {
     }
 
     StarterReport write(ComposeStarter starter, String topologyFile, List<StarterHost> hosts) {
-        return starter.write(topologyFile, files, sites, hosts);
+        return starter.write(topologyFile, new StackRequest(files, sites, openPorts), hosts);
     }
 
     /** Adds the application to the directory's topology. Returns empty if there is no topology. */
     Optional<StarterReport> add(ComposeStarter starter, Optional<String> file, List<BlockType> types) {
-        return starter.add(file, files, sites, types);
+        return starter.add(file, new StackRequest(files, sites, openPorts), types);
     }
 }

@@ -34,7 +34,7 @@ record WrittenValues(ResourceTypes types) {
             Kinds.ENGINE, Set.of("running", "restarts_for"),
             Kinds.NODE, Set.of("joined", "other_labels"),
             Kinds.FIREWALL, Set.of("status", "member", "swarm_ports", "tls_port"),
-            Kinds.WIREGUARD, Set.of("status"),
+            Kinds.WIREGUARD, Set.of("status", "data_path_port", "data_path_addr"),
             Kinds.VOLUME, Set.of("status"),
             Kinds.BACKUP, Set.of("status"));
 

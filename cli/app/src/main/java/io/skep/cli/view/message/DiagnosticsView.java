@@ -2,6 +2,7 @@ package io.skep.cli.view.message;
 
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.warning.ConsentGate;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -40,11 +41,18 @@ public record DiagnosticsView(AnsiStyle style, TextWidth width, boolean compact)
             return "";
         }
         Sources sources = TopologySources.of(plan);
-        String warnings =
-                groups.stream().map(group -> render(group, sources) + "\n").collect(Collectors.joining());
+        String warnings = groups.stream()
+                .map(group -> render(group, sources) + verdict(group.first(), plan) + "\n")
+                .collect(Collectors.joining());
         String footer =
                 footer(groups.stream().map(HostMessages.HostGroup::first).toList());
         return warnings + (compact ? "\n" : "") + style.faint(footer) + "\n\n";
+    }
+
+    private String verdict(Diagnostic warning, Plan plan) {
+        return ConsentGate.verdict(warning, plan)
+                .map(text -> compact ? " " + style.bold(text) : style.bold(text) + "\n")
+                .orElse("");
     }
 
     private static String footer(List<Diagnostic> warnings) {

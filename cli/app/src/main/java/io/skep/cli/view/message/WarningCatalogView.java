@@ -2,7 +2,6 @@ package io.skep.cli.view.message;
 
 import io.skep.cli.warning.WarningCatalog;
 import io.skep.plans.hcl.diagnostic.DiagnosticRenderer;
-import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.warning.Acceptance;
 import io.skep.plans.warning.WarningType;
 import java.util.Locale;
@@ -19,7 +18,7 @@ public record WarningCatalogView(int width) {
         for (WarningCatalog.Topic topic : WarningCatalog.TOPICS) {
             out.append(topic.title()).append('\n');
             for (WarningType warning : topic.warnings()) {
-                out.append(warning.risk().isHazard() ? "! " : "  ")
+                out.append(warning.refuses() ? "x " : warning.risk().isHazard() ? "! " : "  ")
                         .append(warning.id())
                         .repeat(' ', idWidth - warning.id().length() + 2)
                         .append(warning.title())
@@ -27,25 +26,30 @@ public record WarningCatalogView(int width) {
             }
             out.append('\n');
         }
-        return out + "A ! marks a hazard. For details, run: " + invocation + " explain ID";
+        return out + "An x marks a hazard that refuses a run, and a ! any other hazard.\nFor details, run: "
+                + invocation + " explain ID";
     }
 
     /** Renders the cause and the remedy of a warning, and how to accept it. */
     public String explain(WarningType warning) {
         return String.join(
                 "\n\n",
-                warning.id() + ": " + warning.title() + "\n" + category(warning.risk()),
+                warning.id() + ": " + warning.title() + "\n" + category(warning),
                 wrap(warning.cause()),
                 wrap(warning.remedy()),
-                wrap(
-                        "To accept it, add this to the block that it is about, or to the skep block for the whole topology:"),
+                wrap((warning.refuses()
+                                ? "To consent for one run, add -accept=" + warning.id() + ". To accept it for good"
+                                : "To accept it")
+                        + ", add this to the block that it is about, or to the skep block for the whole topology:"),
                 "  " + Acceptance.ARGUMENT + " = { " + warning.id() + " = \"why it is fine here\" }");
     }
 
-    private static String category(Risk risk) {
-        return risk.isHazard()
-                ? "A hazard (" + risk.name().toLowerCase(Locale.ROOT) + "), for which -strict fails a plan."
-                : "A notice.";
+    private static String category(WarningType warning) {
+        String hazard = "A hazard (" + warning.risk().name().toLowerCase(Locale.ROOT) + "), ";
+        if (warning.refuses()) {
+            return hazard + "which refuses a run that would bring it about.";
+        }
+        return warning.risk().isHazard() ? hazard + "for which -strict fails a plan." : "A notice.";
     }
 
     private String wrap(String text) {

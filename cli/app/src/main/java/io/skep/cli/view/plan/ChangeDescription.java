@@ -20,6 +20,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.network.SuccessorNames;
 import io.skep.swarm.secret.FileEdits;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,11 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             notes.add(describe(edit));
             notes.add("its content is hidden, because the stack's public_files does not list it");
         });
+        if (change instanceof Change.Delete delete
+                && delete.address().is(Kinds.VOLUME)
+                && LocalVolumeSpec.of(delete.before()).implied()) {
+            notes.add("the Docker volume and its data stay, unless the impact lists them as deleted");
+        }
         if (change instanceof Change.Replace replace && replace.forgetsOld()) {
             notes.add("the old object will not be destroyed, because its lifecycle has destroy = false");
         }

@@ -152,6 +152,7 @@ public final class JsonFragments {
                 .ifPresent(tag -> fields.with("id", tag.id())
                         .with("category", tag.category())
                         .with("risk", tag.risk().isHazard() ? tag.risk().name().toLowerCase(Locale.ROOT) : null)
+                        .with("refuses", tag.refuses())
                         .with("addresses", tag.resources()));
         List<NextStep> nextSteps = NextStep.of(diagnostic);
         if (!nextSteps.isEmpty()) {

@@ -200,9 +200,7 @@ public final class PlanView {
         } else if (ExposedSecrets.areRemovedBy(plan)) {
             return "skep will remove sensitive values from the state, and change no resource.";
         }
-        return ExposedSecrets.areMarkedBy(plan)
-                ? "skep will mark sensitive values in the state, and change no resource."
-                : "skep will update the state, and change no resource.";
+        return "skep will update the state, and change no resource.";
     }
 
     private String renderOutputs(List<DiffRow> outputs) {

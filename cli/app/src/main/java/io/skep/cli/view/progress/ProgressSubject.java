@@ -28,6 +28,7 @@ record ProgressSubject(Address address) implements Comparable<ProgressSubject> {
             Kinds.ENGINE,
             Kinds.NODE,
             Kinds.FIREWALL,
+            Kinds.SWARM_FIREWALL,
             Kinds.KEPT_IMAGES,
             Kinds.JOB_TIMERS,
             "firewall_member",

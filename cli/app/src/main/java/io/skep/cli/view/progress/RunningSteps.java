@@ -4,15 +4,18 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.plans.warning.ProgressLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tracks the running steps and refreshes from their events. Not thread-safe: the display that owns it must synchronize
@@ -38,7 +41,9 @@ final class RunningSteps {
     private final Map<String, RunningStep> steps = new LinkedHashMap<>();
     private int refreshesStarted;
     private int refreshesFinished;
-    private int existingResources;
+    /** A plan may read a resource in several rounds. */
+    private final Set<Address> existingResources = new HashSet<>();
+
     private Duration refreshShownAfter = Duration.ZERO;
     private Event.ApplyPhase phase = Event.ApplyPhase.IDLE;
     private Optional<Instant> refreshStartedAt = Optional.empty();
@@ -51,7 +56,9 @@ final class RunningSteps {
             }
             case Event.RefreshFinished finished -> {
                 refreshesFinished++;
-                existingResources += finished.isNew() ? 0 : 1;
+                if (!finished.isNew()) {
+                    existingResources.add(finished.address());
+                }
             }
             case Event.PhaseEntered entered -> {
                 resetRefresh();
@@ -90,9 +97,9 @@ final class RunningSteps {
     String readProgress(Instant now) {
         String activity = switch (phase) {
             case IDLE ->
-                existingResources == 0
+                existingResources.isEmpty()
                         ? "Refreshing"
-                        : "Refreshing, " + Wording.count(existingResources, "resource") + " done";
+                        : "Refreshing, " + Wording.count(existingResources.size(), "resource") + " done";
             case STALE_CHECK -> "Checking that the plan is still current";
             case PREFLIGHT -> "Checking " + Wording.count(refreshesStarted, "host") + " before the first step";
             case READ_BACK -> "Checking what has changed";
@@ -108,8 +115,8 @@ final class RunningSteps {
         if (refreshesFinished == 0 || isReading()) {
             return Optional.empty();
         }
-        boolean isNews = existingResources > 0 && phase == Event.ApplyPhase.IDLE;
-        String line = "Refreshed " + Wording.count(existingResources, "resource") + " in "
+        boolean isNews = !existingResources.isEmpty() && phase == Event.ApplyPhase.IDLE;
+        String line = "Refreshed " + Wording.count(existingResources.size(), "resource") + " in "
                 + DurationFormat.total(refreshDuration(now)) + ".";
         resetRefresh();
         return isNews ? Optional.of(line) : Optional.empty();
@@ -127,7 +134,7 @@ final class RunningSteps {
     private void resetRefresh() {
         refreshesStarted = 0;
         refreshesFinished = 0;
-        existingResources = 0;
+        existingResources.clear();
         refreshStartedAt = Optional.empty();
         refreshShownAfter = Duration.ZERO;
     }

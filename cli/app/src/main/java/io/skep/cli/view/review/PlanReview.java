@@ -11,6 +11,7 @@ import io.skep.cli.view.plan.summary.ImpactView;
 import io.skep.cli.view.plan.summary.OmissionsView;
 import io.skep.cli.view.plan.summary.PlanConclusion;
 import io.skep.cli.view.plan.summary.PlanDetail;
+import io.skep.cli.warning.ConsentGate;
 import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
@@ -56,7 +57,7 @@ public record PlanReview(
             PlanDetail detail,
             Optional<FleetCost> cost) {
         List<Diagnostic> warnings = HostMessages.forPlan(plan).groupWarnings(plan.warnings()).stream()
-                .map(PlanReview::toShown)
+                .map(group -> toShown(group, plan))
                 .toList();
         List<ImpactView.Topic> impact = new ArrayList<>(OmissionsView.topics(plan.omissions()));
         impact.addAll(ImpactView.topics(plan, detail));
@@ -72,12 +73,13 @@ public record PlanReview(
     }
 
     /** Merges the same warning about several hosts into one, with its complete text in the summary and the detail. */
-    private static Diagnostic toShown(HostMessages.HostGroup<Diagnostic> group) {
+    private static Diagnostic toShown(HostMessages.HostGroup<Diagnostic> group, Plan plan) {
         Diagnostic warning = group.first();
         String detail = warning.subject().map(range -> range + ": ").orElse("")
                 + warning.detail()
                 + group.otherHostsAfter("\n")
-                + warning.hint().map(hint -> "\n" + hint).orElse("");
+                + warning.hint().map(hint -> "\n" + hint).orElse("")
+                + ConsentGate.verdict(warning, plan).map(text -> "\n" + text).orElse("");
         String label = warning.tag().map(tag -> " " + tag.label()).orElse("");
         return warning.withSummary(ControlCharacters.escapeName(warning.summary() + label))
                 .withDetail(ControlCharacters.escape(detail));

@@ -1,6 +1,6 @@
 package io.skep.cli.health.outage;
 
-import io.skep.cli.components.Components;
+import io.skep.cli.warning.PortFilters;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.State;
@@ -16,6 +16,7 @@ import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.service.block.PortFilter;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.placement.Constraint;
+import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,8 +67,8 @@ record Relocation(ReadContext context, State state, TopologyEdits topology, Depe
     /** Returns the edits that move the volumes and the services to a host, as sentences. */
     List<String> edits(Address target) {
         List<String> edits = new ArrayList<>();
-        dependents
-                .volumes()
+        dependents.volumes().stream()
+                .filter(volume -> !isImplied(volume))
                 .forEach(volume -> edits.addAll(topology.changeHost(volume.address(), dependents.host(), target)));
         for (SwarmService service : dependents.services()) {
             Placement.of(service).constraints().stream()
@@ -78,11 +79,30 @@ record Relocation(ReadContext context, State state, TopologyEdits topology, Depe
         return edits.stream().distinct().toList();
     }
 
+    /** Returns whether a volume has no block, so that a plan with {@code -lost} chooses its next host. */
+    boolean isImplied(StoredVolume volume) {
+        return state.resource(volume.address())
+                .filter(stored -> LocalVolumeSpec.of(stored.spec()).implied())
+                .isPresent();
+    }
+
+    /** Returns whether skep keeps a service on the silent host for its data, and no {@code host} of the topology does. */
+    boolean isTiedByData(SwarmService service) {
+        return !LocalVolumes.of(service).isEmpty()
+                && Placement.of(service).constraints().stream()
+                        .anyMatch(constraint -> constraint.key().equals(LABEL + NodeDocument.HOST_LABEL))
+                && addressOf(service)
+                        .filter(address -> !topology.givesHost(address, dependents.host()))
+                        .isPresent();
+    }
+
     private List<String> satisfy(Constraint constraint, SwarmService service, Address target) {
         Optional<Address> address = addressOf(service);
         String label = constraint.key().startsWith(LABEL) ? constraint.key().substring(LABEL.length()) : "";
         if (LocalVolumeSpec.isGate(label)) {
             return List.of(); // The service follows its volume.
+        } else if (label.equals(NodeDocument.HOST_LABEL) && isTiedByData(service)) {
+            return List.of(); // A plan with -lost chooses its next host.
         } else if (label.equals(NodeDocument.HOST_LABEL) && address.isPresent()) {
             return topology.changeHost(address.get(), dependents.host(), target);
         } else if (NodeDocument.isHostLabel(label) && address.isPresent()) {
@@ -106,7 +126,7 @@ record Relocation(ReadContext context, State state, TopologyEdits topology, Depe
     private List<String> openPorts(Address target) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
         state.resources().forEach((address, stored) -> resources.put(address, stored.toResource()));
-        List<PortFilter> firewalls = Components.firewalls(resources);
+        List<PortFilter> firewalls = PortFilters.among(resources);
         List<Integer> reachable = publishedPorts(dependents.services()).stream()
                 .map(Long::intValue)
                 .filter(port -> firewalls.stream().noneMatch(each -> each.closes(dependents.host(), port)))

@@ -57,6 +57,11 @@ record TopologyEdits(List<SourceFile> files) {
         return edits;
     }
 
+    /** Returns whether an attribute puts a resource on a host. */
+    boolean givesHost(Address resource, Address host) {
+        return !hostAttributes(resource, host).isEmpty();
+    }
+
     /** Returns the host that the topology names for a resource, if it does so by a plain reference. */
     Optional<Address> declaredHost(Address resource, Address former) {
         return hostAttributes(resource, former).stream()

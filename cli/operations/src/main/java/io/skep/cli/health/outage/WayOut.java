@@ -39,7 +39,9 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
             return steps;
         }
         relocation.edits(target.get()).forEach(edit -> steps.add(manual(edit)));
-        steps.add(new NextStep.RunSkep(dependents.volumes().isEmpty() ? List.of("apply") : giveUp()));
+        boolean givesUpData = !dependents.volumes().isEmpty()
+                || dependents.services().stream().anyMatch(relocation::isTiedByData);
+        steps.add(new NextStep.RunSkep(givesUpData ? giveUp() : List.of("apply")));
         steps.addAll(redirectClients(target.get()));
         if (!dependents.volumes().isEmpty()) {
             steps.add(manual(describeReplacement()));
@@ -125,7 +127,7 @@ record WayOut(ReadContext context, TopologyEdits topology, Relocation relocation
     private List<String> giveUp() {
         List<String> command = new ArrayList<>(List.of("apply", PlanOptions.lostOption(dependents.host())));
         dependents.volumes().stream()
-                .filter(StoredVolume::hasNoOtherCopy)
+                .filter(volume -> volume.hasNoOtherCopy() && !relocation.isImplied(volume))
                 .forEach(volume -> command.add("-replace=" + volume.address()));
         return command;
     }

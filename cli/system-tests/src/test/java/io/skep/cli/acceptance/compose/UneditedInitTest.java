@@ -83,7 +83,7 @@ class UneditedInitTest {
     }
 
     /** Gives a server the {@code inet} tables that any rented server has, and that Debian's user-mode Linux lacks. */
-    private static void completeNftables(OwnKernelHost server) throws InterruptedException {
+    static void completeNftables(OwnKernelHost server) throws InterruptedException {
         new Shell(Path.of(System.getProperty("skep.home")), Map.of("SERVER", server.name()))
                 .with("CONFIG", server.example().directory().resolve(".skep/ssh_config"))
                 .succeed("""
@@ -101,7 +101,7 @@ class UneditedInitTest {
     @Test
     @Order(1)
     void init_and_apply_serve_the_application_through_nginx() throws Exception {
-        user.skep("init", "-compose=compose.yaml", "root@" + FIRST, "root@" + SECOND);
+        user.skep("init", "-compose=compose.yaml", "-open=9000", "root@" + FIRST, "root@" + SECOND);
 
         String output = user.skep("apply", "-auto-approve");
 

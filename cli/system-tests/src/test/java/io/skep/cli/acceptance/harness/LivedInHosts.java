@@ -31,6 +31,10 @@ public record LivedInHosts(Lab lab, List<String> names) {
     /** Like {@link #moveIn()}, with hostnames of the owner's choice. */
     public void moveIn(Function<String, String> hostname) throws InterruptedException {
         runOnAll("lived-in.sh", hostname);
+        // skep publishes no port that ufw denies, so the owner allows those of the tests' services.
+        for (String host : names) {
+            lab.exec(host, "ufw", "allow", "5432,8080/tcp");
+        }
     }
 
     /** Reads all hosts at once. */

@@ -86,7 +86,7 @@ class OpenStackLifeTest {
 
     private void createSwarm() throws Exception {
         writeApplication();
-        skep.succeed("init", "-compose=compose.yaml", "-driver=openstack", "-count=2");
+        skep.succeed("init", "-compose=compose.yaml", "-driver=openstack", "-count=2", "-open=8080");
 
         assertThat(skep.succeed("plan")).contains("2 new hosts will be billed to OpenStack project shop");
         assertThat(apply()).contains("MTU of the link between the nodes, 1442");
@@ -170,7 +170,7 @@ class OpenStackLifeTest {
     }
 
     private void restoreDeletedSshRule() throws Exception {
-        String rule = cloud.asMember("security group rule list skep-shop -f value").stream()
+        String rule = cloud.asMember("security group rule list -f value").stream()
                 .filter(line -> line.contains(" 22:22 "))
                 .findFirst()
                 .orElseThrow();

@@ -4,6 +4,7 @@ import io.skep.cli.acceptance.harness.BalancedClients;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
 import io.skep.cli.acceptance.harness.RandomLab;
 import io.skep.cli.acceptance.harness.SecretScanner;
+import io.skep.cli.scenarios.harness.SecretSpelling;
 import io.skep.cli.scenarios.harness.TopologyShape;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,8 +25,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class Inspector {
 
-    private static final SecretScanner SECRETS =
-            new SecretScanner(List.of(TopologyShape.SECRET_PREFIX, "SWMTKN-1-", "SWMKEY-1-", "PRIVATE KEY-"));
+    private static final SecretScanner SECRETS = new SecretScanner(SecretSpelling.inClearAndBase64(
+            List.of(TopologyShape.SECRET_PREFIX, "SWMTKN-1-", "SWMKEY-1-", "PRIVATE KEY-")));
     private static final Set<Integer> FAILURE_CODES = Set.of(1, 5, 6, 8, 9, 10, 11);
 
     /** The effects under which a service with several tasks always has one that runs. */

@@ -160,8 +160,12 @@ class RandomMistakesTest {
             case LABEL_RENAMED -> {
                 String renamed =
                         LEDGER.replace("volume \"db\"", "volume \"books\"").replace("volume.db.", "volume.books.");
-                assertThat(apply(renamed)).contains("seems to be renamed");
-                apply(LEDGER);
+                example.write(host + renamed);
+                assertThat(skep.run("apply", "-auto-approve").text())
+                        .contains("seems to be renamed", "Nothing was changed");
+                skep.succeed("apply", "-auto-approve", "-accept=volume-renamed");
+                example.write(host + LEDGER);
+                skep.succeed("apply", "-auto-approve", "-accept=volume-renamed");
             }
             case VOLUME_REPLACED -> {
                 skep.succeed("apply", "-replace=volume.db", "-auto-approve");

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ImageBuildTest {
     private static final String TOPOLOGY = """
-            skep { name = "built" }
+            skep {
+              name            = "built"
+              accept_warnings = ["sensitive-build-argument"]
+            }
 
             variable "token" { sensitive = true }
 

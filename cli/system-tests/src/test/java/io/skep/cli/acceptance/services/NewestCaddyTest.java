@@ -69,7 +69,7 @@ class NewestCaddyTest {
               resolve_image = "never"
               networks      = [network.web]
               constraints   = ["node.role==manager"]
-              sites         = { "app.example.test" = { service = "app", directives = "header Visitor {vars.skep_client}" } }
+              sites         = { "app.example.test" = { service = "app", directives = "header Visitor {vars.skep_client}\\n@near remote_ip private_ranges\\nheader @near Near yes" } }
               acme          = { directory = "https://staging/dir", ca_root = "/acme/ca.pem" }
               volumes       = { "/acme" = "ca" }
               options       = "servers {\\ntrusted_proxies static private_ranges\\n}"
@@ -88,7 +88,10 @@ class NewestCaddyTest {
             example.append(SERVICES);
             example.skep().succeed("apply", "-auto-approve");
 
-            assertThat(awaitReply(example, "--include")).contains("hello").noneMatch(line -> line.contains("h3="));
+            assertThat(awaitReply(example, "--include"))
+                    .contains("hello")
+                    .anyMatch(line -> line.startsWith("near: yes"))
+                    .noneMatch(line -> line.contains("h3="));
             assertThat(example.lab()
                             .exec(
                                     "edge",
@@ -100,7 +103,8 @@ class NewestCaddyTest {
                                     "app.example.test:443:127.0.0.1",
                                     "https://app.example.test/"))
                     .as("the address of a client that Docker relays")
-                    .anyMatch(line -> line.startsWith("visitor: 2000::"));
+                    .anyMatch(line -> line.startsWith("visitor: 2000::"))
+                    .noneMatch(line -> line.startsWith("near:"));
             List<String> staging = awaitReply(example, "--write-out", "%{certs}");
             assertThat(staging).contains("-----BEGIN CERTIFICATE-----");
 

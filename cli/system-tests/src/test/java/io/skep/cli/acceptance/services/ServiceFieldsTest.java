@@ -205,7 +205,7 @@ class ServiceFieldsTest {
         example.edit("exit 3", "echo well");
         example.edit(
                 "stop_grace_period = \"1s\"", "stop_grace_period = \"1s\"\nconstraints = [\"node.labels.zone==b\"]");
-        Result failed = example.skep().run("apply", "-auto-approve");
+        Result failed = example.skep().run("apply", "-auto-approve", "-accept=no-suitable-node");
 
         assertThat(failed.text()).contains("Service full did not converge because no node can run its tasks");
         assertThat(failed.exitCode()).isEqualTo(11);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.Lab;
 import io.skep.cli.acceptance.harness.Skep;
-import io.skep.provision.warning.SettingWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -156,8 +155,8 @@ class IgnoredSettingsTest {
                 .doesNotContain("CANARY");
 
         Files.writeString(settings, blocks.replace("\"skep\"", "\"by hand\\n\""));
-        assertThat(skep.succeed("plan", "-detailed-exitcode"))
-                .contains(SettingWarnings.IGNORED_CONTENT_UNRECORDED.label())
+        assertThat(skep.succeed("plan"))
+                .contains("update the state, and change no resource")
                 .doesNotContain("CANARY");
         assertThat(skep.succeed("plan", "-destroy", "-target=file.acme"))
                 .contains("the file stays")
@@ -166,7 +165,7 @@ class IgnoredSettingsTest {
         assertThat(skep.succeed("apply", "-refresh-only", "-auto-approve"))
                 .contains("by hand")
                 .doesNotContain("CANARY");
-        assertThat(skep.succeed("plan")).contains("1 to change").doesNotContain("not recorded", "CANARY");
+        assertThat(skep.succeed("plan")).contains("1 to change").doesNotContain("CANARY");
         assertThat(skep.succeed("state", "pull")).doesNotContain("CANARY");
 
         Files.delete(settings);

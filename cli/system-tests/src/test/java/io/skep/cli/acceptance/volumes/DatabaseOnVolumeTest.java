@@ -191,15 +191,16 @@ class DatabaseOnVolumeTest {
     @Order(3)
     void the_data_passes_through_skep_if_the_hosts_cannot_connect_and_a_service_that_fails_returns() throws Exception {
         shell("alpha", "mkdir /srv/only-here && chmod -x /usr/bin/ssh");
-        example.edit(
-                "  port {", "  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\" }\n  port {");
+        String mount =
+                "  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\"  read_only = true }\n";
+        example.edit("  port {", mount + "  port {");
         apply(0);
         example.edit("m[\"alpha\"]", "m[\"bravo\"]");
 
         assertThat(apply(10)).contains("passes through this machine", "the data and the service are back on alpha");
         assertIntactOn("alpha");
 
-        example.edit("  mount { type = \"bind\"  source = \"/srv/only-here\"  target = \"/srv\" }\n", "");
+        example.edit(mount, "");
         shell("bravo", "mkdir /srv/only-here");
         assertThat(apply(0)).contains("alpha keeps its old copy");
         holder = "bravo";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.LocalCommand.Result;
-import io.skep.cli.scenarios.harness.TaskWrites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies on a real host that files in anonymous volumes are found, and that the advised lines keep them. */
+/** Verifies on a real host that files in anonymous volumes are found, and outlast their tasks. */
 @Tag("slow")
 @Tag("volumes")
 class ImageVolumeTest {
@@ -42,15 +41,12 @@ class ImageVolumeTest {
               args              = ["sleep", "9999${local.release}"]
               stop_grace_period = "1s"
               config { source = config.settings  target = "/uploads/settings" }
-              # mount
             }
             stack "site" {
               compose       = "COMPOSE"
               resolve_image = "never"
               environment   = { RELEASE = local.release }
-              # entries
             }
-            # volumes
             """;
     private static final String COMPOSE = """
             services:
@@ -78,7 +74,7 @@ class ImageVolumeTest {
     }
 
     @Test
-    void the_advised_lines_keep_all_that_a_task_writes_until_it_ends() throws Exception {
+    void releases_and_a_rollback_keep_all_that_a_task_writes() throws Exception {
         run("apply", "-auto-approve");
         shell("""
                 docker run --name seed --network none web:1 sh -c 'mkdir /uploads; echo seed > /uploads/seed'
@@ -87,34 +83,58 @@ class ImageVolumeTest {
                 """);
         Path compose = Files.writeString(root.resolve("compose.yaml"), COMPOSE);
         example.edit("# services", SERVICES.replace("COMPOSE", compose.toString()));
-        assertThat(run("apply", "-auto-approve")).contains("The image of service.blog declares the VOLUME /uploads");
+        run("apply", "-auto-approve");
 
         // Neither the image's own file nor the mounted config is data.
         example.edit("release = \"1\"", "release = \"2\"");
         assertThat(run("status") + run("apply", "-auto-approve")).doesNotContain("anonymous", "VOLUME");
 
+        List<String> services = List.of("blog", "site_cms");
+        for (String service : services) {
+            inTask(service, "echo early > /uploads/rows");
+        }
+        assertThat(run("status")).contains("Service blog has data in an anonymous volume");
+        run("rollback", "site", "-auto-approve");
         example.edit("release = \"2\"", "release = \"3\"");
-        writeAndFollowAdvice("blog", "# mount", "mount {");
-        writeAndFollowAdvice("site_cms", "# entries", "anonymous_volumes = {");
-        assertThat(run("apply", "-auto-approve")).contains("No data is deleted").doesNotContain("anonymous");
+        run("plan", "-out=saved.plan");
+        for (String service : services) {
+            inTask(service, "echo late >> /uploads/rows");
+        }
+        assertThat(run("apply", "saved.plan")).doesNotContain("anonymous");
+        run("rollback", "blog", "-auto-approve");
 
         // Swarm removes an ended task's container together with its anonymous volumes.
         shell("docker ps -aqf status=exited | xargs -r docker rm -v; docker volume prune -f");
-        for (String service : List.of("blog", "site_cms")) {
+        for (String service : services) {
             assertThat(inTask(service, "cat /uploads/rows")).containsExactly("early", "late");
         }
         assertThat(run("status") + run("plan", "-detailed-exitcode")).doesNotContain("anonymous");
     }
 
-    private void writeAndFollowAdvice(String service, String placeholder, String addition) throws Exception {
-        inTask(service, "echo early > /uploads/rows");
-        assertThat(run("plan")).contains(" " + service + ": the anonymous volume at /uploads");
+    @Test
+    void a_release_keeps_what_redis_saves_only_when_it_stops() throws Exception {
+        run("apply", "-auto-approve");
+        shell("""
+                docker run --name seed --network none web:1 mkdir /data
+                docker commit --change 'VOLUME /data' --change 'ENV REDIS_VERSION=7.4.0' seed store:1
+                """);
+        example.edit("# services", """
+                locals { release = "1" }
+                service "store" {
+                  for_each      = { saving = "60 1", cache = "" }
+                  image         = "store:1"
+                  resolve_image = "never"
+                  env           = { RELEASE = local.release }
+                  args          = ["sh", "-c", "trap 'echo keys >> /data/dump; exit' TERM; sleep 9999 & wait", "--save", each.value]
+                }
+                """);
+        run("apply", "-auto-approve");
 
-        String status = run("status");
-        String advice = status.substring(status.indexOf("Service " + service + " has data in an anonymous volume"));
-        example.edit("# volumes", TaskWrites.advised(advice, "volume \"") + "# volumes");
-        example.edit(placeholder, TaskWrites.advised(advice, addition));
-        inTask(service, "echo late >> /uploads/rows");
+        example.edit("release = \"1\"", "release = \"2\"");
+        run("apply", "-auto-approve");
+
+        assertThat(inTask("saving", "ls /data")).containsExactly("dump");
+        assertThat(inTask("cache", "ls /data")).isEmpty();
     }
 
     private List<String> inTask(String service, String script) throws Exception {

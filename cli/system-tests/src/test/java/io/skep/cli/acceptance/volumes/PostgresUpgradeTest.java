@@ -112,6 +112,9 @@ class PostgresUpgradeTest {
         List<List<String>> data = readData();
         run("skep volume backup db");
 
+        upgradeInPlace(original);
+        assertThat(readData()).isEqualTo(data);
+
         String edited = original;
         for (PageBlock step : page.blocksOf(getClass())) {
             if (step.language().equals("diff")) {
@@ -129,6 +132,23 @@ class PostgresUpgradeTest {
         run("skep apply");
         assertThat(query("postgres", "show server_version").getFirst()).startsWith("15.");
         assertThat(readData()).isEqualTo(data);
+    }
+
+    /** Gives version 17 the files of 15, first by its tag and then under a name that tells nothing, and goes back. */
+    private void upgradeInPlace(String original) throws Exception {
+        write(original.replace("postgres:15", "postgres:17"));
+        run("skep apply > refusal 2>&1 || test $? = 8; grep postgres-major-version refusal");
+
+        write(original.replace("postgres:15", "store:2"));
+        run("skep plan -out=store.plan");
+        example.lab().exec("bravo", "docker", "commit", "-c", "ENV PG_MAJOR=17", "build-17", "localhost:0/store:2");
+        run("skep \"apply\" store.plan > failure 2>&1 || test $? = 6; grep 'would start PostgreSQL 17' failure");
+        assertThat(query("postgres", "show server_version").getFirst()).startsWith("15.");
+
+        write(original.replace("postgres:15", "postgres:17"));
+        run("skep apply -accept=postgres-major-version > failure 2>&1 || true; grep 'incompatible' failure");
+        write(original);
+        run("skep apply");
     }
 
     /** Returns the topology that the page has built up before the upgrade. */

@@ -145,7 +145,7 @@ class VolumeProtectionTest {
         }
         example.edit("= \"web:1\"", "= \"web:2\"");
 
-        assertThat(run("plan")).contains("declares the VOLUME /data/db,", "target = \"/data/db\"");
+        assertThat(run("plan")).contains("declares the VOLUME /data/db,", "target \"/data/db\"");
         assertThat(apply()).contains("The image of service.ledger declares the VOLUME /data/db,");
         assertThat(run("status")).doesNotContain("anonymous");
 

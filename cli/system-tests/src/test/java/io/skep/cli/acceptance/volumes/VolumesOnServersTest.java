@@ -86,10 +86,9 @@ class VolumesOnServersTest {
                     .contains(
                             "an old copy on b, and a last backup", "its newest snapshot is", "Only the old copy on b");
             lab.exec("b", "rm", "/usr/local/bin/restic");
-            assertThat(skep.run("apply", "-auto-approve").text())
-                    .contains("Volume gets its data in a second apply", "was not created empty")
-                    .doesNotContain("starts empty");
-            assertThat(skep.succeed("apply", "-auto-approve")).contains("Bring back db.old-");
+            assertThat(skep.succeed("apply", "-auto-approve"))
+                    .contains("has its data back from db.old-")
+                    .doesNotContain("is gone");
             assertThat(lab.exec("b", "cat", ROWS)).containsExactly("saved", "later");
             assertThat(skep.succeed("volume", "list")).doesNotContain("none yet");
 

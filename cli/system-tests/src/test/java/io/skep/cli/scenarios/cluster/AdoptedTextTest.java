@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +92,35 @@ class AdoptedTextTest extends FleetFixture {
     }
 
     @Test
+    void an_adopted_task_is_tied_to_its_data_without_a_restart() throws Exception {
+        makeSwarmByHand("a", "b");
+        swarm().byHand(
+                        "services",
+                        swarm().objects("services").getFirst().path("ID").asString(),
+                        service -> {
+                            service.withObject("/Spec/Mode/Replicated").put("Replicas", 1);
+                            ObjectNode mount = service.withObject("/Spec/TaskTemplate/ContainerSpec")
+                                    .putArray("Mounts")
+                                    .addObject();
+                            mount.put("Type", "volume").put("Source", "data").put("Target", "/data");
+                        });
+        succeed("adopt");
+        List<String> before = runningTasks();
+
+        assertThat(succeed("apply", "-auto-approve")).contains("volume.data will be created", "1 added, 1 changed");
+
+        assertThat(runningTasks()).hasSize(1).isEqualTo(before);
+        assertNoChanges();
+    }
+
+    private List<String> runningTasks() {
+        return swarm().objects("tasks").stream()
+                .filter(task -> task.path("DesiredState").asString().equals("running"))
+                .map(task -> task.path("ID").asString())
+                .toList();
+    }
+
+    @Test
     void validate_refuses_only_an_import_into_nothing() throws IOException {
         writeTopology("""
                 host "m" {
@@ -160,7 +190,10 @@ class AdoptedTextTest extends FleetFixture {
         container.put("Dir", "/" + texts.next());
         container.put("User", texts.next());
         ObjectNode mount = container.putArray("Mounts").addObject();
-        mount.put("Type", "volume").put("Source", "data").put("Target", "/" + texts.line());
+        mount.put("Type", "volume")
+                .put("Source", "data")
+                .put("Target", "/" + texts.line())
+                .put("ReadOnly", true);
         addEntries(mount.withObject("/VolumeOptions/Labels"), texts);
         container.withObject("/Configs/0/File").put("Name", "/" + texts.line());
         addEntries(container.withObject("/Labels"), texts);

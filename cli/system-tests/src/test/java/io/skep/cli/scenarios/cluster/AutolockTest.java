@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,23 +69,21 @@ class AutolockTest extends FleetFixture {
     }
 
     @Test
-    void the_plan_and_the_apply_that_make_a_key_say_so() throws Exception {
-        String[] warnings = {"There will be a new unlock key", "Save the new unlock key"};
+    void skep_keeps_the_current_key_and_unlocks_all_managers_with_it() throws Exception {
+        Path copy = directory.resolve(".skep/keys/swarm_unlock_key");
+        for (String settings : List.of(AUTOLOCK_ON, KEY_ROTATED)) {
+            assertThat(applyTopology(1, "27.5", settings)).doesNotContain("SWMKEY", "Warning");
+            assertThat(copy).hasContent(swarm().unlockKey());
+            world.names().forEach(host -> world.engine(host).restart());
+            assertThat(output(0, "swarm", "unlock")).contains("Unlocked m-0.").doesNotContain("SWMKEY");
+        }
 
-        String applied = applyTopology(1, "27.5", AUTOLOCK_ON);
-        ExpectedWarnings.assertRaised(ClusterWarnings.NEW_UNLOCK_KEY, applied);
-        ExpectedWarnings.assertRaised(ClusterWarnings.SAVE_UNLOCK_KEY, applied);
-        assertThat(applied).containsSubsequence(warnings).contains("creates an autolocked swarm");
-        assertThat(applyTopology(1, "27.5", AUTOLOCK_ON + " task_history_limit = 3"))
-                .doesNotContain(warnings);
-        assertThat(applyTopology(1, "27.5", KEY_ROTATED))
-                .containsSubsequence(warnings)
-                .contains("saved copy stops working");
-        assertThat(applyTopology(1, "27.5", "autolock = false")).doesNotContain(warnings);
-
-        writeTopology(1, "27.5", AUTOLOCK_ON);
-        assertThat(output(0, "plan", "-out=next.plan")).contains(warnings[0], "turns autolock on");
-        assertThat(output(0, "apply", "next.plan")).contains(warnings[1]).doesNotContain("SWMKEY");
+        applyTopology(1, "27.5", "autolock = false");
+        assertThat(copy).doesNotExist();
+        applyTopology(1, "27.5", AUTOLOCK_ON);
+        assertThat(Files.getPosixFilePermissions(copy)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        output(0, "destroy", "-auto-approve");
+        assertThat(copy).doesNotExist();
     }
 
     @Test

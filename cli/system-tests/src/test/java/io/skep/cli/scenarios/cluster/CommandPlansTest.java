@@ -52,7 +52,7 @@ class CommandPlansTest extends FleetFixture {
             service "wiki" {
               image       = "wiki:1"
               constraints = ["node.role==worker"]
-              mount { source = "pages"  target = "/data" }
+              mount { source = "pages"  target = "/data"  read_only = true }
             }
             """;
     private static final String AUTOLOCKED = TOPOLOGY.replace("swarm {}", "swarm { autolock = true }");
@@ -238,8 +238,7 @@ class CommandPlansTest extends FleetFixture {
     void stopping_all_managers_of_an_autolocked_swarm_without_the_key_is_a_hazard() throws IOException {
         apply(AUTOLOCKED);
 
-        ExpectedWarnings.assertRaised(
-                ClusterWarnings.ALL_MANAGERS_LOCKED, output(8, "stop", "-all", "-strict", "-auto-approve"));
+        ExpectedWarnings.assertRaised(ClusterWarnings.ALL_MANAGERS_LOCKED, output(8, "stop", "-all", "-auto-approve"));
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", swarm().unlockKey()));
         assertThat(succeed("stop", "-all", "-strict", "-auto-approve")).doesNotContain("not read");
     }

@@ -177,9 +177,10 @@ class CommandsOnBadDaysTest extends FleetFixture {
         TaskWrites.write(world, "db", "/var/lib/rows");
         String hazard = VolumeWarnings.DATA_IN_ANONYMOUS_VOLUME.label();
 
-        assertThat(unwrappedOutput(8, command, "v", "-auto-approve"))
-                .contains(hazard, "The swarm cannot spare v")
-                .doesNotContain("no-suitable-node");
+        String refused = unwrappedOutput(8, command, "v", "-auto-approve");
+        assertThat(refused).contains(hazard).doesNotContain("no-suitable-node");
+        // A restart takes the service down only for the node's turn.
+        assertThat(refused.contains("The swarm cannot spare v")).isEqualTo(command.equals("drain"));
         assertThat(unwrappedOutput(8, command, "v", "-force", "-strict", "-auto-approve"))
                 .contains(hazard, "/var/lib/rows", "That task ends when v goes out of service");
         assertThat(output(0, command, "w", "-strict", "-auto-approve")).doesNotContain(hazard);

@@ -314,7 +314,7 @@ class LegacySwarmTest extends FleetFixture {
     @Test
     void warns_of_a_member_without_certificates_and_gives_the_manager_a_peer_certificate() throws IOException {
         writeTopology(LEGACY.replace("    tls       = false\n", ""));
-        String warned = output(0, "plan");
+        String warned = output(8, "plan");
         ExpectedWarnings.assertRaised(ClusterWarnings.LEGACY_SWARM_WITHOUT_TLS, warned);
         assertThat(warned).contains("legacy_swarm.alpha (main.hcl:14:3)");
 

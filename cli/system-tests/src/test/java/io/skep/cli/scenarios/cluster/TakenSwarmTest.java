@@ -54,8 +54,9 @@ class TakenSwarmTest extends ProviderVmsFixture {
               image = "blog:1"
               env   = { DB_PASSWORD = "wordpress" }
               mount {
-                source = "wordpress_data"
-                target = "/var/lib/wordpress"
+                source    = "wordpress_data"
+                target    = "/var/lib/wordpress"
+                read_only = true
               }
               network {
                 source  = network.wordpress_default
@@ -195,7 +196,7 @@ class TakenSwarmTest extends ProviderVmsFixture {
                 .hasSize(2);
         assertThat(adopt(0)).contains("did not look for a swarm");
         Files.writeString(directory.resolve("main.tf"), CONFIGURATION.replace("\"echo\"", "\"echo\", \"foxtrot\""));
-        apply();
+        succeed("apply", "-auto-approve", "-accept=host-key-unknown");
         assertThat(succeed("state", "show", "node.all[\"foxtrot\"]")).contains("worker");
     }
 

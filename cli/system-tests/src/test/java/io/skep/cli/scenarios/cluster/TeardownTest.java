@@ -67,6 +67,8 @@ class TeardownTest {
                   swarm { role = "manager" }
                 }
                 """);
+        // The database stays on the host that has its data.
+        fleet.runSuccessfully("drain", stopped, "-force", "-auto-approve");
         fleet.runSuccessfully("stop", stopped, "-auto-approve");
 
         fleet.runSuccessfully("destroy", "-auto-approve", target);

@@ -19,11 +19,14 @@ import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -143,6 +146,15 @@ class PsLogsExecTest extends FleetFixture {
         assertThat(skep.run("logs", "web", "-since=yesterday").err())
                 .contains("Invalid value -since=yesterday", "1h30m", "2026-01-31T12:00:00Z");
         succeed("logs", "web", "-since=1d2h");
+    }
+
+    @Test
+    void an_argument_that_starts_with_an_at_sign_is_not_replaced_by_a_file(@TempDir Path local) throws Exception {
+        String argument = "@" + Files.writeString(local.resolve("body.json"), "hostname");
+
+        RunResult result = skep.run("exec", "-host=m", "--", argument);
+
+        assertThat(result.exit()).as(result.out()).isNotZero();
     }
 
     @Test

@@ -18,6 +18,8 @@ class EngineFactsTest {
     private static final String VERSION = "version = \"27.5\"";
     private static final String JOINS = "swarm { role = \"worker\" }";
 
+    private static final String ACCEPT_SPLIT = "-accept=encrypted-network-split";
+
     @TempDir
     private Path directory;
 
@@ -27,7 +29,7 @@ class EngineFactsTest {
         addHost(fleet, "engine {}\n" + JOINS);
         assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
 
-        String applied = fleet.runSuccessfully("apply", "-auto-approve");
+        String applied = fleet.runSuccessfully("apply", "-auto-approve", ACCEPT_SPLIT);
 
         ExpectedWarnings.assertRaised(EngineWarnings.ENCRYPTED_NETWORK_SPLIT, applied);
         assertThat(applied)
@@ -39,12 +41,12 @@ class EngineFactsTest {
     }
 
     @Test
-    void strict_keeps_such_a_machine_out_of_the_swarm_until_the_hazard_is_accepted() throws IOException {
+    void such_a_machine_stays_out_of_the_swarm_until_the_hazard_is_accepted() throws IOException {
         Fleet fleet = new Fleet(directory, VAULT);
         addHost(fleet, "engine {}\n" + JOINS);
 
-        assertThat(fleet.runExpecting(6, "apply", "-auto-approve", "-strict"))
-                .contains("does not accept the hazard encrypted-network-split", SPLIT);
+        assertThat(fleet.runExpecting(6, "apply", "-auto-approve"))
+                .contains("the hazard encrypted-network-split", SPLIT);
         assertThat(fleet.swarm().objects("nodes")).hasSize(3);
         assertThat(fleet.run("plan", "-strict").exit()).isNotZero();
 
@@ -61,8 +63,8 @@ class EngineFactsTest {
         fleet.runSuccessfully("apply", "-auto-approve");
         fleet.edit("# bare", "engine {}\n" + JOINS);
 
-        assertThat(fleet.runSuccessfully("plan")).contains(SPLIT, "late will run Docker Engine 29.0.2");
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+        assertThat(fleet.runExpecting(8, "plan")).contains(SPLIT, "late will run Docker Engine 29.0.2");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve", ACCEPT_SPLIT))
                 .as("the apply does not repeat its plan")
                 .containsOnlyOnce(SPLIT)
                 .containsOnlyOnce("issues/53141");
@@ -111,7 +113,7 @@ class EngineFactsTest {
         ExpectedWarnings.assertRaised(EngineWarnings.PACKAGE_AHEAD_OF_ENGINE, plan);
         assertThat(plan).contains("skep restart m").doesNotContain("partitioned");
         fleet.edit("labels = {}", "log_driver = \"local\"");
-        assertThat(fleet.runSuccessfully("plan"))
+        assertThat(fleet.runExpecting(8, "plan"))
                 .as("a restart for another reason starts the new version")
                 .contains("m will run Docker Engine 29.0.2", "partitioned");
     }

@@ -113,7 +113,10 @@ class EnginePreflightTest extends FleetFixture {
         writeTopology("28.5", "");
         RunResult plan = skep.run("plan");
         ExpectedWarnings.assertRaised(EngineWarnings.LIVE_RESTORE_ON_NODE, plan.out() + plan.err());
-        assertRefused(skep.run("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
+        assertThat(plan.exit()).isEqualTo(8);
+        assertRefused(
+                skep.run("apply", "-auto-approve", "-accept=live-restore-on-node"),
+                "c: /etc/docker/daemon.json enables live-restore");
 
         writeTopology("27.5", "options = { live-restore = false }");
         succeed("apply", "-auto-approve");

@@ -44,9 +44,9 @@ class ExistingEngineTest extends FleetFixture {
                     data_root = "/var/lib/docker"          | false | ``
                     storage_opts = []                      | false | ``
                     options = { mtu = 1400, debug = true } | false | ``
-                    labels = { rack = "r2" }               | false | labels["rack"]: "r1" -> "r2"
-                    insecure_registries = ["new:5000"]     | false | ["old.example:5000"] -> ["new:5000"]
-                    insecure_registries = []               | false | ["old.example:5000"] -> []
+                    labels = { rack = "r2" }               | false | labels["rack"]: (sensitive value) -> "r2"
+                    insecure_registries = ["new:5000"]     | false | (sensitive value) -> ["new:5000"]
+                    insecure_registries = []               | false | (sensitive value) -> []
                     options = { mtu = 1300 }               | true  | options["mtu"]: 1400 -> 1300
                     log_opts = { max-size = "5m" }         | true  | log_opts["splunk-token"]: (sensitive value) -> null
                     version = "28.5"                       | true  | version: "29.0.2+dfsg1" -> "28.5"
@@ -104,7 +104,7 @@ class ExistingEngineTest extends FleetFixture {
 
         String replacedOutput = plan.out() + plan.err();
         ExpectedWarnings.assertRaised(EngineWarnings.ENGINE_SETTINGS_REPLACED, replacedOutput);
-        assertThat(replacedOutput).contains(OVERWRITE, "old.example:5000").doesNotContain(RESTART);
+        assertThat(replacedOutput).contains(OVERWRITE, "insecure_registries:").doesNotContain(RESTART, "old.example");
     }
 
     @Test

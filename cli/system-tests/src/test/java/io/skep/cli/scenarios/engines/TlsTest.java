@@ -3,6 +3,7 @@ package io.skep.cli.scenarios.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.cli.scenarios.invariants.RevokedAccess;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.warning.EngineWarnings;
@@ -11,10 +12,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests planning, applying, rotating, renewing and removing TLS certificates for engines on simulated hosts. */
 class TlsTest extends FleetFixture {
@@ -81,6 +85,131 @@ class TlsTest extends FleetFixture {
                 .hasSize(2);
         assertThat(world.file("m-0", "/etc/docker/server.pem").orElseThrow()).isNotEqualTo(before);
         assertNoChanges();
+    }
+
+    @Test
+    void a_removed_client_is_rejected_at_once_despite_the_overlap() throws Exception {
+        String bob = certificateOf("bob");
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1"));
+        succeed("apply", "-auto-approve");
+        String renewed = certificateOf("bob");
+        writeTopology(TOPOLOGY.replace("ca = 0", "ca = 1").replace(", \"bob\"", ""));
+
+        assertThat(succeed("plan")).contains("revoked_clients", "(engine restart; 1 at a time)");
+        succeed("apply", "-auto-approve");
+
+        assertThat(enginesAccepting(bob)).isEmpty();
+        assertThat(enginesAccepting(renewed)).isEmpty();
+        assertThat(enginesAccepting(certificateOf("alice"))).hasSize(3);
+        assertNoChanges();
+    }
+
+    @Test
+    void the_old_certificate_of_a_renamed_replaced_or_rotated_client_is_rejected() throws Exception {
+        String old = certificateOf("bob");
+        writeTopology(TOPOLOGY.replace("bob", "rob"));
+        succeed("apply", "-auto-approve");
+        assertThat(enginesAccepting(old)).isEmpty();
+
+        old = certificateOf("rob");
+        succeed("apply", "-auto-approve", "-replace=client.rob");
+        assertThat(enginesAccepting(old)).isEmpty();
+
+        old = certificateOf("rob");
+        writeTopology(TOPOLOGY.replace("bob", "rob").replace("ca = 0", "ca = 0\n clients = 1"));
+        succeed("apply", "-auto-approve");
+        assertThat(enginesAccepting(old)).isEmpty();
+        assertThat(enginesAccepting(certificateOf("rob"))).hasSize(3);
+        assertNoChanges();
+    }
+
+    @Test
+    void a_new_client_restarts_no_engine() throws Exception {
+        writeTopology(TOPOLOGY.replace("\"bob\"", "\"bob\", \"carol\""));
+
+        assertThat(succeed("plan")).contains("1 to add, 0 to change").doesNotContain("engine restart");
+    }
+
+    @Test
+    void a_silent_host_keeps_the_removal_of_a_client_pending() throws Exception {
+        String bob = certificateOf("bob");
+        writeTopology(TOPOLOGY.replace(", \"bob\"", ""));
+        world.cut("m-2", Duration.ofDays(1));
+
+        assertThat(skep.run("apply", "-auto-approve").out()).contains("client.bob", "may still accept its certificate");
+        assertThat(succeed("state", "list")).contains("client.bob");
+        assertThat(enginesAccepting(certificateOf("alice"))).hasSize(3);
+
+        world.bringBack("m-2");
+        succeed("apply", "-auto-approve");
+        assertThat(enginesAccepting(bob)).isEmpty();
+        assertNoChanges();
+    }
+
+    @Test
+    void the_other_engines_reject_a_removed_client_while_a_host_is_silent() throws Exception {
+        String standalone = TOPOLOGY.replace("swarm { role = \"manager\" }", "").replace("\"m\"", "\"s\"");
+        writeTopology(standalone);
+        succeed("destroy", "-auto-approve");
+        succeed("apply", "-auto-approve");
+        String bob = certificateOf("bob");
+        writeTopology(standalone.replace(", \"bob\"", ""));
+        world.cut("s-2", Duration.ofDays(1));
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(skep.run("apply", "-auto-approve").out()).contains("s-2 may still accept its certificate");
+            assertThat(enginesAccepting(bob)).containsExactly("s-2");
+        }
+
+        world.bringBack("s-2");
+        String refused =
+                expect(8, "apply", "-auto-approve", "-target=client.bob").err();
+        assertThat(refused).contains(EngineWarnings.CLIENT_NOT_REVOKED.id());
+        succeed("apply", "-auto-approve");
+        assertThat(enginesAccepting(bob)).isEmpty();
+        assertNoChanges();
+    }
+
+    @Test
+    void a_partial_plan_cannot_remove_a_client() throws Exception {
+        assertThat(expect(8, "destroy", "-auto-approve", "-target=client.bob").err())
+                .contains(EngineWarnings.CLIENT_NOT_REVOKED.id());
+        writeTopology(TOPOLOGY.replace(", \"bob\"", ""));
+
+        ExpectedWarnings.assertRaised(
+                EngineWarnings.CLIENT_NOT_REVOKED,
+                expect(8, "apply", "-auto-approve", "-exclude=engine.m[1]").out());
+    }
+
+    @Test
+    void a_client_of_a_supplied_ca_is_removed_only_with_that_ca() throws Exception {
+        JsonNode ca = JsonMapper.shared().readTree(directory.resolve(".skep/tls/authority.json"));
+        Files.writeString(directory.resolve("ca.pem"), ca.path("certificate").asString());
+        Files.writeString(directory.resolve("ca-key.pem"), ca.path("key").asString());
+        String supplied = TOPOLOGY.replace(
+                "rotate { ca = 0 }",
+                "ca {\n certificate = file(\"ca.pem\")\n key = sensitive(file(\"ca-key.pem\"))\n }");
+        writeTopology(supplied);
+        succeed("apply", "-auto-approve");
+        String bob = certificateOf("bob");
+
+        writeTopology(supplied.replace(", \"bob\"", ""));
+        assertThat(expect(8, "apply", "-auto-approve").err()).contains("put a CA with a new key into the ca block");
+
+        writeTopology(TOPOLOGY.replace(", \"bob\"", ""));
+        succeed("apply", "-auto-approve");
+        assertThat(enginesAccepting(bob)).isEmpty();
+        assertNoChanges();
+    }
+
+    private String certificateOf(String client) {
+        return readText(directory.resolve(".skep/tls/" + client + "/cert.pem"));
+    }
+
+    private List<String> enginesAccepting(String certificate) {
+        return world.names().stream()
+                .filter(host -> RevokedAccess.accepts(world, host, certificate))
+                .toList();
     }
 
     @Test

@@ -49,11 +49,22 @@ class VersionWarningsTest {
             throws IOException {
         Fleet fleet = new Fleet(directory, VAULT);
         fleet.edit("27.5", before);
-        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.runSuccessfully("apply", "-auto-approve", "-accept=encrypted-network-split");
         fleet.edit(before, after);
 
-        assertThat(fleet.runSuccessfully("plan").contains("This concerns network.vault"))
+        assertThat(fleet.runExpecting(split ? 8 : 0, "plan").contains("This concerns network.vault"))
                 .isEqualTo(split);
+    }
+
+    @Test
+    void the_tunnels_are_the_way_across_a_split() throws IOException {
+        Fleet fleet = new Fleet(directory, VAULT);
+        fleet.edit("swarm {}", "swarm { encrypt_data_path = true }");
+        fleet.edit("encrypted = true", "");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.edit("27.5", "29.0");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain(SPLIT);
     }
 
     @Test
@@ -66,7 +77,7 @@ class VersionWarningsTest {
                   engine { version = "29.0" }
                   swarm { role = "worker" }
                 }""");
-        String splitOutput = fleet.runSuccessfully("plan");
+        String splitOutput = fleet.runExpecting(8, "plan");
         ExpectedWarnings.assertRaised(EngineWarnings.ENCRYPTED_NETWORK_SPLIT, splitOutput);
         assertThat(splitOutput).contains(SPLIT, "29.0 to 29.2.0 runs on late, and another version");
 

@@ -62,6 +62,10 @@ class CanaryTest {
             """;
 
     private static final Pattern REFUSAL = Pattern.compile("(?:cannot|must not) be sensitive|Pass sensitive values in");
+
+    /** Some samples need consent, and must then stay hidden like any other value. */
+    private static final String CONSENT = " -accept=sensitive-build-argument -accept=legacy-swarm-without-tls";
+
     private static final Pattern LABEL = Pattern.compile("try-[a-z0-9-]*[a-z0-9]");
     private static final Pattern PROBLEM = Pattern.compile(
             "(?m)^Error(?s:.*?)(?=^Error|^Warning|\\z)|^.*(?:: failed after|# .* (?:will|must) be ).*\n.*\n.*");
@@ -176,7 +180,7 @@ class CanaryTest {
         QUERIES.forEach(project::run);
         project.readPage();
         Stream.of(
-                        "plan -json -out=rotated.plan",
+                        "plan -json -out=rotated.plan" + CONSENT,
                         "apply -json rotated.plan",
                         "ps -all",
                         "plan -destroy -out=destroy.plan",
@@ -208,7 +212,7 @@ class CanaryTest {
             CanaryProject project = new CanaryProject(directory)
                     .declare(List.of(field), CanaryTest::someWay, true)
                     .withState();
-            String failure = failureOf(project);
+            String failure = failureOf(project, " -accept=sensitive-value-in-clear");
             // No host has the canary as its platform, which the error must not say either.
             assertThat(failure.isEmpty())
                     .as(field + ": " + failure)
@@ -272,7 +276,11 @@ class CanaryTest {
 
     /** Applies a saved plan, which must recompute every value. Returns its errors, or the changes of the next plan. */
     private static String failureOf(CanaryProject project) {
-        for (String command : List.of("plan -out=next.plan", "apply next.plan", "plan -detailed-exitcode")) {
+        return failureOf(project, CONSENT);
+    }
+
+    private static String failureOf(CanaryProject project, String options) {
+        for (String command : List.of("plan -out=next.plan" + options, "apply next.plan", "plan -detailed-exitcode")) {
             RunResult left = project.run(command);
             if (left.exit() != 0) {
                 return command + " exits with " + left.exit() + ": "
@@ -306,19 +314,16 @@ class CanaryTest {
                 .forEach(project::run);
         RunResult applied = project.run("apply next.plan");
 
-        assertThat((applied.out() + applied.err()).replaceAll("\\s+", " "))
-                .contains("snapshots and journals of generation 1 in", "Rotate");
+        assertThat((applied.out() + applied.err()).replaceAll("\\s+", " ")).contains("change any password");
         assertThat(project.run("ps -all -json").out().lines()).last().isEqualTo(tasks);
         assertThat(project.run("plan -detailed-exitcode").exit()).isZero();
         Stream.of("show", "state pull").forEach(project::run);
         assertThat(project.takePrintedLeaks()).isEmpty();
-        assertThat(project.storedLeaks())
-                .isNotEmpty()
-                .allMatch(leak -> leak.matches("\\.skep/state/(state|journal)-0*1\\..*"));
+        assertThat(project.storedLeaks()).isEmpty();
     }
 
     @Test
-    void mounted_files_appear_in_no_output_page_or_file_but_the_saved_plan() throws IOException, InterruptedException {
+    void mounted_files_appear_in_no_output_page_or_file() throws IOException, InterruptedException {
         CanaryProject project = new CanaryProject(directory).withState();
         for (String canary : List.of("mounted7qx-first", "mounted7qx-other")) {
             assertThat(failureOf(project.mountFiles(canary))).isEmpty();
@@ -332,7 +337,7 @@ class CanaryTest {
                 .forEach(project::run);
 
         assertThat(project.takePrintedLeaks()).isEmpty();
-        assertThat(project.storedLeaks()).isNotEmpty().allMatch(leak -> leak.startsWith("next.plan: "));
+        assertThat(project.storedLeaks()).isEmpty();
     }
 
     @Test

@@ -101,6 +101,7 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             Map.entry(
                     "volume.backup.load",
                     List.of("[\"alpha\"]\ncommand = [\"sync\"]", "[\"beta\"]\ncommand = [\"sync\"]")),
+            Map.entry("swarm.admit", List.of("[\"192.0.2.1\"]", "[\"192.0.2.2\"]")),
             Map.entry("swarm.upgrade.canary", List.of("[\"one\"]", "[\"two\"]")),
             Map.entry("swarm.cert_expiry", List.of("\"2h\"", "\"3h\"")),
             Map.entry("swarm.default_addr_pool", List.of("[\"10.60.0.0/16\"]", "[\"10.61.0.0/16\"]")),
@@ -186,6 +187,9 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
     private static final Set<String> CAUSES_NO_CHANGE = Set.of(
             "service.wait",
             "volume.name",
+            "swarm.restrict_ports",
+            "swarm.encrypt_data_path",
+            "swarm.admit",
             "swarm.log.driver",
             "swarm.log.options",
             "swarm.upgrade.batch",

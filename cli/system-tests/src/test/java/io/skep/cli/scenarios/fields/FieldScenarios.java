@@ -210,6 +210,7 @@ public abstract class FieldScenarios {
                 .collect(Collectors.groupingBy(
                         sample -> shouldBatchFields()
                                         && sample.enclosingBlocks().isEmpty()
+                                        && sample.causesChange()
                                         && !sample.key().equals("node.role")
                                 ? "replaces: " + sample.attribute().replaces()
                                 : sample.key(),
@@ -252,7 +253,14 @@ public abstract class FieldScenarios {
             return "";
         }
         lastApplied = topology;
-        RunResult apply = skep().run("apply", "-auto-approve");
+        RunResult apply = skep().run(
+                        "apply",
+                        "-auto-approve",
+                        // The samples rename, replace and unmount volumes, and name services that do not exist.
+                        "-accept=data-not-mounted",
+                        "-accept=volume-renamed",
+                        "-accept=volume-replaced",
+                        "-accept=backup-service-unknown");
         assertThat(apply.exit()).as(phase + "\n" + apply.out() + apply.err()).isZero();
         RunResult plan = skep().run("plan", "-detailed-exitcode", "-concise");
         assertThat(plan.exit()).as(phase + "\n" + plan.out() + plan.err()).isZero();
@@ -260,7 +268,9 @@ public abstract class FieldScenarios {
     }
 
     private static Schema schema(String kind) {
-        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of()).stream()
+        return SwarmTypes.resources(
+                        _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())
+                .stream()
                 .filter(each -> each.kind().equals(kind))
                 .findFirst()
                 .orElseThrow()

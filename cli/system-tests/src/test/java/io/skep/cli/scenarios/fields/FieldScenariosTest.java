@@ -100,7 +100,9 @@ class FieldScenariosTest extends FieldScenarios {
         String body = """
                 host "three" {
                   driver "simulated" {}
-                  engine {}
+                  engine {
+                    tls { listen = "0.0.0.0:2376" }
+                  }
                   legacy_swarm {
                     %s
                   }
@@ -114,7 +116,13 @@ class FieldScenariosTest extends FieldScenarios {
 
     @Test
     void every_kind_in_a_swarm_has_its_scenarios() {
-        assertThat(SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of()).stream()
+        assertThat(SwarmTypes.resources(
+                                _ -> List.of(),
+                                BuilderSetup.NONE,
+                                _ -> false,
+                                (_, _, _) -> List.of(),
+                                (_, _) -> List.of())
+                        .stream()
                         .map(ResourceType::kind))
                 .containsExactlyInAnyOrder(
                         "swarm",
@@ -159,7 +167,9 @@ class FieldScenariosTest extends FieldScenarios {
 
     /** Leaves out the kinds that have no block, and that skep derives from the images, services and nodes. */
     private static List<ResourceType> configurableTypes() {
-        return SwarmTypes.resources(_ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of()).stream()
+        return SwarmTypes.resources(
+                        _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())
+                .stream()
                 .filter(type -> !List.of("node_images", "kept_images").contains(type.kind()))
                 .toList();
     }

@@ -39,6 +39,9 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("soak")
 class UnknownFieldsTest extends CommandFixture {
+    /** One host has another engine version than the others, and a network is encrypted. */
+    private static final String ACCEPT_SPLIT = "-accept=encrypted-network-split";
+
     private static final int SAMPLE = Soak.size(5, 15);
     private static final String TARGET = "-target=terraform_data.site";
     private static final Pattern ATTRIBUTE = Pattern.compile(" +(?!depends_on)(\\w+) = (.*)");
@@ -100,7 +103,7 @@ class UnknownFieldsTest extends CommandFixture {
     void an_unknown_field_that_stays_the_same_destroys_nothing() throws IOException {
         declare(List.of());
         Set<String> usual = warnings(plan());
-        succeed("apply", "next.plan");
+        succeed("apply", ACCEPT_SPLIT, "next.plan");
         usual.addAll(warnings(plan()));
         List<Field> accepted = new ArrayList<>();
         for (Field field : fields()) {
@@ -221,7 +224,7 @@ class UnknownFieldsTest extends CommandFixture {
     private void applyTogether(List<Field> fields) throws IOException {
         assertThat(fields).isNotEmpty();
         declare(fields);
-        succeed("apply", "-auto-approve");
+        succeed("apply", "-auto-approve", ACCEPT_SPLIT);
         assertNoChanges();
         declare(List.of());
         assertNoChanges();

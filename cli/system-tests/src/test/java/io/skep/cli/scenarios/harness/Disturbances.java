@@ -1,8 +1,10 @@
 package io.skep.cli.scenarios.harness;
 
+import io.skep.cli.scenarios.invariants.PortsStayClosed;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.apply.Pace;
+import io.skep.provision.firewall.owner.OwnersFirewall;
 import io.skep.swarm.fake.FakeSwarm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -43,6 +45,7 @@ public final class Disturbances {
         return !OUTAGE_VERBS.contains(verb)
                 && !ENGINE_VERBS.contains(verb)
                 && !verb.equals("leader")
+                && !verb.equals("wall")
                 && !verb.equals("repair");
     }
 
@@ -56,6 +59,11 @@ public final class Disturbances {
             case "timers" -> {
                 clock.pause(Duration.ofHours(1));
                 volumes.runBackupTimers(host, silentHosts().contains(host));
+            }
+            case "wall" -> {
+                if (world.has(host)) {
+                    world.write(host, OwnersFirewall.SIMULATED, PortsStayClosed.ONLY_SSH);
+                }
             }
             case "return" -> bringBack(host);
             case "repair" -> {

@@ -60,18 +60,23 @@ public abstract class FleetFixture extends CommandFixture {
 
     /** Answers a command's question with "no", asserts that it exits with 1, and returns its output. */
     protected String declined(String... args) {
+        return answered("no", 1, args);
+    }
+
+    /** Answers a command's question, asserts its exit code, and returns its output. */
+    protected String answered(String answer, int exitCode, String... args) {
         StringWriter text = new StringWriter();
         int exit = Main.run(
                 Stream.concat(Stream.of("-chdir=" + directory), Stream.of(args)).toList(),
                 new CommandContext(
-                        new ByteArrayInputStream("no\n".getBytes(StandardCharsets.UTF_8)),
+                        new ByteArrayInputStream((answer + "\n").getBytes(StandardCharsets.UTF_8)),
                         new PrintWriter(text),
                         new PrintWriter(text),
                         Map.of(),
                         _ -> Terminal.NONE,
                         clock,
                         () -> Components.withFleet(world)));
-        assertThat(exit).as(text.toString()).isEqualTo(1);
+        assertThat(exit).as(text.toString()).isEqualTo(exitCode);
         return text.toString();
     }
 }

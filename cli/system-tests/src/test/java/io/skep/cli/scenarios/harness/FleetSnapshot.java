@@ -93,6 +93,10 @@ public record FleetSnapshot(
         task.withObject("Placement")
                 .withArray("Constraints")
                 .removeIf(constraint -> constraint.asString("").contains(OWN_LABEL));
+        // A command that keeps a task's files mounts its anonymous volume by name.
+        task.withArray("/ContainerSpec/Mounts")
+                .removeIf(mount -> !mount.has("Source")
+                        || mount.at("/VolumeOptions/Labels").toString().contains(OWN_LABEL + "kept"));
         configuration.put(
                 "spec of " + name, spec.without(List.of("Mode", "Labels")).toString());
     }

@@ -8,7 +8,8 @@ import java.util.SplittableRandom;
  * One event in a scenario, written as one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
  *
  * @param verb a skep command ({@code apply}, {@code destroy}), an action of a {@link CompetingProcess} ({@code save}, {@code
- *     saved}), {@code skep} for any other command, {@code edit} for an edit that is not applied, an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), a part of
+ *     saved}), {@code skep} for any other command, {@code edit} for an edit that is not applied,
+ *     {@code change} for an apply of only the given entries, which are taken back if skep refuses them, an external event ({@code vanish}, {@code reboot}, {@code cut}, {@code leader}, {@code disk}), a part of
  *     an outage ({@code down}, {@code isolate}, {@code return}), {@code timers}, which runs a host's backup timers, or
  *     {@code repair}, which ends all faults and outages
  * @param argument a shape, a command line or a host name; for {@code destroy}, a host that the user declares lost
@@ -30,6 +31,23 @@ public record Operation(String verb, String argument, int kill, String faults) {
 
     public static Operation apply(TopologyShape shape) {
         return new Operation("apply", shape.toString().strip(), 0, "");
+    }
+
+    /** Returns the operation that edits the topology that skep last took on, and applies it. */
+    public static Operation change(String edit) {
+        return new Operation("change", edit.strip(), 0, "");
+    }
+
+    /** Returns the apply that a {@code change} of a topology stands for. Any other operation stands for itself. */
+    Operation resolve(TopologyShape topology) {
+        return verb.equals("change")
+                ? withShape(topology.withoutOptions().edited(TopologyShape.parse(argument)))
+                : this;
+    }
+
+    /** Returns the apply of a shape, with the kill and the faults of this operation. */
+    public Operation withShape(TopologyShape shape) {
+        return new Operation("apply", shape.toString().strip(), kill, faults);
     }
 
     /** Returns the operation that writes a topology and does not apply it. */

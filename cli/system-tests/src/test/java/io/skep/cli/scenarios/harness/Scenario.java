@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 public record Scenario(List<Operation> operations) {
 
     private static final int MAX_ATTEMPTS = 4;
+    private static final int MAX_CONSENTS = 2;
 
     /** An invariant that did not hold. */
     public record Violation(String invariant, String detail, Operation operation) {}
@@ -52,20 +53,27 @@ public record Scenario(List<Operation> operations) {
         try (SimulationHarness trial = new SimulationHarness(name)) {
             List<Invariant> invariants = Invariant.all();
             TopologyShape desired = new TopologyShape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-            for (Operation operation : operations) {
+            for (Operation written : operations) {
+                Operation operation = written.resolve(desired);
+                boolean isChange = written.verb().equals("change");
                 TrialResult result = trial.perform(operation);
                 if (trial.wasKilled()) {
                     onKill.run();
                 }
                 Optional<Violation> violation = checkInvariants(invariants, trial, result);
-                Optional<Operation> consent = AdviceWorks.advisedConsent(result);
-                if (violation.isEmpty() && consent.isPresent()) {
-                    violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
+                boolean isTakenBack = isChange && result.plan().isEmpty();
+                if (violation.isEmpty()) {
+                    violation = isTakenBack
+                            ? checkInvariants(invariants, trial, trial.perform(Operation.apply(desired)))
+                            : giveConsent(invariants, trial, result);
                 }
                 if (violation.isPresent()) {
                     return violation;
                 }
-                desired = operation.verb().equals("apply") ? TopologyShape.parse(operation.argument()) : desired;
+                if (operation.verb().equals("apply") && !isTakenBack) {
+                    TopologyShape shape = TopologyShape.parse(operation.argument());
+                    desired = isChange ? shape.withoutOptions() : shape;
+                }
             }
             trial.world().repair();
             Optional<Violation> violation = converge(invariants, trial, Operation.apply(desired));
@@ -102,16 +110,26 @@ public record Scenario(List<Operation> operations) {
             if (violation.isPresent()) {
                 return violation;
             }
-            Optional<Operation> consent = AdviceWorks.advisedConsent(result);
-            if (consent.isPresent()) {
-                violation = checkInvariants(invariants, trial, trial.perform(consent.get()));
-                if (violation.isPresent()) {
-                    return violation;
-                }
+            violation = giveConsent(invariants, trial, result);
+            if (violation.isPresent()) {
+                return violation;
             }
             result = trial.perform(operation);
         }
         return checkInvariants(invariants, trial, result.requiringConvergence());
+    }
+
+    /** Repeats a refused apply with the consent that it asks for. That apply may ask for another. */
+    private static Optional<Violation> giveConsent(
+            List<Invariant> invariants, SimulationHarness trial, TrialResult refused) throws InterruptedException {
+        Optional<Violation> violation = Optional.empty();
+        Optional<Operation> consent = AdviceWorks.advisedConsent(refused);
+        for (int given = 0; given < MAX_CONSENTS && consent.isPresent() && violation.isEmpty(); given++) {
+            TrialResult result = trial.perform(consent.get());
+            violation = checkInvariants(invariants, trial, result);
+            consent = AdviceWorks.advisedConsent(result);
+        }
+        return violation;
     }
 
     private static Optional<Violation> checkInvariants(
@@ -148,9 +166,7 @@ public record Scenario(List<Operation> operations) {
     private List<Scenario> simplifications() {
         List<Scenario> smaller = new ArrayList<>();
         for (int index = 0; index < operations.size(); index++) {
-            // A disaster scenario builds its swarm first.
-            if (operations.size() > 1
-                    && (index > 0 || !operations.getFirst().verb().equals("follow"))) {
+            if (operations.size() > 1 && (index > 0 || !needsFirstOperation())) {
                 List<Operation> fewer = new ArrayList<>(operations);
                 fewer.remove(index);
                 smaller.add(new Scenario(fewer));
@@ -165,6 +181,12 @@ public record Scenario(List<Operation> operations) {
             }
         }
         return smaller;
+    }
+
+    /** A disaster scenario builds its swarm first, and a change needs a topology. */
+    private boolean needsFirstOperation() {
+        return operations.getFirst().verb().equals("follow")
+                || operations.stream().anyMatch(operation -> operation.verb().equals("change"));
     }
 
     @Override

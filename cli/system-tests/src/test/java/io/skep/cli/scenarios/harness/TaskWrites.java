@@ -14,12 +14,6 @@ import java.util.List;
 public final class TaskWrites {
     private TaskWrites() {}
 
-    /** Returns the first block or map that starts with a text, as a message has printed it. */
-    public static String advised(String output, String start) {
-        int from = output.indexOf("  " + start);
-        return output.substring(from, output.indexOf('}', from) + 1) + "\n";
-    }
-
     /** Makes each running task of a service write to an anonymous volume at a path. Returns the tasks' hosts. */
     public static List<String> write(SimulatedWorld world, String service, String path) {
         FakeSwarm swarm = world.swarms().iterator().next();

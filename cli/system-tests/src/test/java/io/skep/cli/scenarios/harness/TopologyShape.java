@@ -1,6 +1,7 @@
 package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.scenarios.random.DeadEngineScenarios;
+import io.skep.cli.scenarios.random.ExposureScenarios;
 import io.skep.cli.scenarios.random.ProtectionScenarios;
 import io.skep.cli.scenarios.random.ProviderScenarios;
 import io.skep.cli.scenarios.random.ResticScenarios;
@@ -9,7 +10,9 @@ import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.eval.function.ProviderFunctions;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +35,16 @@ public record TopologyShape(
     public static final String SECRET_PREFIX = "hunter2-is-the-password-";
 
     /** The environment in which a shape with a secret is read. */
-    public static final Map<String, String> ENVIRONMENT = Map.of("SKEP_VAR_password", SECRET_PREFIX);
+    public static final Map<String, String> ENVIRONMENT =
+            Map.of("SKEP_VAR_password", SECRET_PREFIX, "SHAPE", SECRET_PREFIX + "round");
 
     /** Computes the values of a shape that are not known when it is read. */
     public static final ValueResolver RESOLVER = new TopologyValueResolver(
-            Path.of("/simulated"), Map.of(), () -> new TreeMap<>(Map.of("password", Values.text(SECRET_PREFIX))));
+            Path.of("/simulated"),
+            ENVIRONMENT,
+            ProviderFunctions.NONE,
+            List.of(new EnvFileSecrets(Path.of("/simulated"))),
+            () -> new TreeMap<>(Map.of("password", Values.text(SECRET_PREFIX))));
 
     public static final List<String> NAMES = List.of("alpha", "bravo", "charlie", "delta", "echo", "foxtrot");
     private static final List<String> VERSIONS = List.of("27.5", "28.5", "29.0");
@@ -104,6 +112,34 @@ public record TopologyShape(
         TreeMap<String, String> newServices = new TreeMap<>(services);
         newServices.put(name, size);
         return new TopologyShape(hosts, newServices, settings);
+    }
+
+    /** Returns a copy with the entries of an edit. An entry with an empty value, such as {@code delta=}, removes its key. */
+    TopologyShape edited(TopologyShape edit) {
+        return new TopologyShape(
+                merged(hosts, edit.hosts), merged(services, edit.services), merged(settings, edit.settings));
+    }
+
+    private static SortedMap<String, String> merged(Map<String, String> entries, Map<String, String> edits) {
+        SortedMap<String, String> merged = new TreeMap<>(entries);
+        merged.putAll(edits);
+        merged.values().removeIf(String::isEmpty);
+        return merged;
+    }
+
+    /** Returns a copy without the settings that stand for the options of one run. */
+    public TopologyShape withoutOptions() {
+        return edited(parse(":target= :exclude= :replace= :lost= :destroy= :accept= :aim="));
+    }
+
+    /** Returns the label of a service or a volume. The setting {@code label-data=2} renames {@code data} to {@code data_2}. */
+    String label(String key) {
+        return key + render("_%s", "label-" + key);
+    }
+
+    /** Returns the key of the service or the volume with a {@link #label}. */
+    public static String keyOf(String label) {
+        return label.replaceFirst("_\\d+$", "");
     }
 
     /** Returns a shape without hosts, services or settings. */
@@ -175,7 +211,8 @@ public record TopologyShape(
         return list("volume-" + service);
     }
 
-    private List<String> list(String key) {
+    /** Returns the values of a setting that separates them with commas. */
+    public List<String> list(String key) {
         return settings.containsKey(key) ? List.of(setting(key).split(",")) : List.of();
     }
 
@@ -265,8 +302,10 @@ public record TopologyShape(
                         (authority.isEmpty() ? "" : "  tls { listen = \"0.0.0.0\" }\n")
                                 + render("  prune { unused_for = \"%s0h\" }\n", "prune")));
         if (!authority.isEmpty()) {
-            text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
+            text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n%s}\n"
+                    .formatted(authority, render("  clients = [\"%s\"]\n", "client")));
         }
+        text.append(render("ssh { rotate { key = %s } }\n", "ssh"));
         hosts.forEach((name, role) -> {
             text.append("host \"%s\" {\n  %s\n".formatted(name, platform.driver(name, setting(imageKey(name)))));
             if (!role.equals("bare")) {
@@ -278,6 +317,7 @@ public record TopologyShape(
                         .formatted(
                                 role,
                                 renderSetting("data_path_addr", "data_path-" + role)
+                                        + ExposureScenarios.renderAddress(this, name)
                                         + renderSetting("availability", "availability-" + name)
                                         + render(" labels = { tier = \"%s\" } ", "tier-" + name)));
             }
@@ -326,7 +366,8 @@ public record TopologyShape(
             text.append(render(DeadEngineScenarios.BUILT_IMAGE, "release"));
             volumes()
                     .forEach((name, host) ->
-                            text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(name, host, backup)));
+                            text.append("volume \"%s\" {\nhost = host.%s\n%s}\n".formatted(label(name), host, backup)));
+            text.append(DataStack.render(this));
             services.forEach((name, size) -> text.append(renderService(name, size, platform)));
         }
         return text.toString();
@@ -350,7 +391,7 @@ public record TopologyShape(
             case "try" -> "try([volume.%s][0].name, \"other\")";
             default -> "\"%s\"";
         };
-        return form.formatted(source);
+        return form.formatted(label(source));
     }
 
     private String renderImage(String service) {
@@ -393,6 +434,6 @@ public record TopologyShape(
         if (settings.containsKey("page")) {
             lines.add("config { source = config.page }");
         }
-        return "service \"%s\" {\n  %s\n}\n".formatted(name, String.join("\n  ", lines));
+        return "service \"%s\" {\n  %s\n}\n".formatted(label(name), String.join("\n  ", lines));
     }
 }

@@ -117,7 +117,10 @@ class ChangedDriverTest extends ProviderVmsFixture {
         edit("local.addresses[each.key]", "each.key == \"echo\" ? \"192.0.2.9\" : local.addresses[each.key]");
 
         assertThat(succeed("plan"))
-                .contains("no node can run", "is constrained to that server's host name", "stays on the old server")
+                .contains(
+                        "no node can run",
+                        "is constrained to that server's host name",
+                        "volume.data: echo -> alpha -> echo")
                 .doesNotContain("To keep the service on its node");
     }
 

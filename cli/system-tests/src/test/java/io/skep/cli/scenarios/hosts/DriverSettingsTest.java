@@ -36,11 +36,11 @@ class DriverSettingsTest extends CommandFixture {
     }
 
     @Test
-    void warns_of_a_data_path_port_that_the_firewall_would_block() throws IOException {
+    void refuses_a_data_path_port_that_the_firewall_would_block() throws IOException {
         String cloud = CLOUD.replace("SETTINGS", "image = \"debian\"");
         String blocked = plan(cloud, "data_path_port = 7777");
         ExpectedWarnings.assertRaised(HostWarnings.DATA_PATH_PORT_BLOCKED, blocked);
-        assertThat(blocked).contains("opens 7777/udp");
+        assertThat(blocked).contains("opens 7777/udp", "-accept=data-path-port-blocked");
         assertThat(plan(cloud, "") + plan("driver \"simulated\" {}", "data_path_port = 7777"))
                 .doesNotContain("Overlay");
     }
@@ -51,7 +51,7 @@ class DriverSettingsTest extends CommandFixture {
                         "driver \"hetzner\" { location = \"fsn1\"  ssh_from = [\"198.51.100.7/32\"] }",
                         "data_path_port = 7777"))
                 .contains("will be created")
-                .doesNotContain(HostWarnings.DATA_PATH_PORT_BLOCKED.id(), "7777/udp");
+                .doesNotContain(HostWarnings.DATA_PATH_PORT_BLOCKED.id(), "opens 7777/udp");
     }
 
     @Test

@@ -44,12 +44,10 @@ class ExistingServersTest extends ProviderVmsFixture {
                 .containsOnlyOnce("share the state");
         assertThat(error)
                 .containsSubsequence(
-                        "Next steps, in order: A swarm belongs to one topology.",
+                        "Next steps, in order: If this directory is a copy of the topology \"shop\", share the state",
                         "add its stack to the topology \"shop\"",
                         "init -compose=FILE",
-                        "the swarm is lost, with all its services",
-                        "systemctl stop");
-        assertThat(error.substring(0, error.indexOf("share the state")))
+                        "recover")
                 .doesNotContain("adopt", "systemctl stop", "swarm leave");
     }
 

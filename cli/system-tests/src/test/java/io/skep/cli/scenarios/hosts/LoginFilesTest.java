@@ -49,7 +49,9 @@ class LoginFilesTest extends ProviderVmsFixture {
                 .contains("Login to running hosts would be lost");
 
         edit("\"old secret\"", "\"new secret\"");
-        assertThat(succeed("plan")).as("the machines may admit it").contains("Warning: Login to running hosts");
+        assertThat(succeed("plan", "-accept=login-file-changed"))
+                .as("the machines may admit it")
+                .contains("Warning: Login to running hosts");
         edit("\"one\"", "\"two\"");
         assertThat(refusal()).contains("rewrites first, the file of local_sensitive_file.first", "a second file");
 
@@ -132,7 +134,9 @@ class LoginFilesTest extends ProviderVmsFixture {
         edit(lines, "192.0.2.9 ssh-ed25519 AAAA\\n" + lines);
         assertThat(apply()).doesNotContain("Login");
         edit(lines, "");
-        ExpectedWarnings.assertRaised(HostWarnings.LOGIN_FILE_CHANGED, succeed("plan"));
+        ExpectedWarnings.assertRaised(
+                HostWarnings.LOGIN_FILE_CHANGED, run("plan").out());
+        assertThat(run("plan").exit()).isEqualTo(8);
         edit("name = \"shop\"", "\nname = \"shop\"\nterraform_files = true\n");
         Files.writeString(directory.resolve("main.tf"), "");
         changes.clear();

@@ -59,11 +59,14 @@ class SuccessorKeysTest extends ProviderVmsFixture {
     }
 
     @Test
-    void what_may_work_only_gets_a_warning() throws IOException {
-        ExpectedWarnings.assertRaised(HostWarnings.HOST_KEY_UNKNOWN, succeed("plan", "-replace=fake_vm.all[\"echo\"]"));
+    void what_may_work_can_be_accepted() throws IOException {
+        ExpectedWarnings.assertRaised(
+                HostWarnings.HOST_KEY_UNKNOWN,
+                succeed("plan", "-replace=fake_vm.all[\"echo\"]", "-accept=host-key-unknown"));
 
         edit(", \"echo\"]", ", \"echo\", \"foxtrot\"]");
-        assertThat(succeed("plan")).contains("may be unknown", "creates a VM for host.all[\"foxtrot\"].");
+        assertThat(succeed("plan", "-accept=host-key-unknown"))
+                .contains("may be unknown", "creates a VM for host.all[\"foxtrot\"].");
     }
 
     @Test
@@ -72,7 +75,8 @@ class SuccessorKeysTest extends ProviderVmsFixture {
         apply();
         edit("\"one\"", "\"two\"");
 
-        assertThat(succeed("plan")).contains("may be unknown", "creates a VM for host.all[\"echo\"].");
+        assertThat(succeed("plan", "-accept=host-key-unknown"))
+                .contains("may be unknown", "creates a VM for host.all[\"echo\"].");
     }
 
     @Test
@@ -115,6 +119,27 @@ class SuccessorKeysTest extends ProviderVmsFixture {
         apply();
 
         assertEachInItsTurn(10);
+    }
+
+    @Test
+    void a_rotation_of_the_login_key_keeps_the_vms_and_a_successor_needs_new_user_data() throws IOException {
+        edit(KNOWN_HOSTS, "cloud_init = cloud_init.all[each.key]");
+        edit("= fake_image.base.id", "= \"two\"\nuser_data = cloud_init.all[each.key].host_key");
+        edit("service \"web\"", """
+                cloud_init "all" { for_each = toset(["alpha", "bravo", "charlie", "delta", "echo"]) }
+                service "web\"""");
+        apply();
+        changes.clear();
+        edit("service \"web\"", "ssh { rotate { key = 1 } }\nservice \"web\"");
+        assertThat(apply()).contains("6 to add, 0 to change, 0 to destroy");
+
+        String vm = "-replace=fake_vm.all[\"echo\"]";
+        ExpectedWarnings.assertRaised(
+                HostWarnings.USER_DATA_HAS_OLD_KEY, run("plan", vm).out());
+        assertThat(refusal(vm)).contains("-replace=cloud_init.all[\"echo\"]");
+
+        succeed("apply", "-auto-approve", vm, "-replace=cloud_init.all[\"echo\"]");
+        assertThat(succeed("plan", vm)).doesNotContain("would accept the old SSH key");
     }
 
     @Test

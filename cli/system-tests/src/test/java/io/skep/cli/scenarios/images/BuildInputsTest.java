@@ -34,18 +34,29 @@ class BuildInputsTest {
     }
 
     @Test
-    void a_build_names_the_version_control_directories_in_its_context() throws IOException {
+    void version_control_directories_count_only_if_an_exception_names_them() throws IOException {
         write("app/.git/index", "1");
-        write("app/vendor/.hg/dirstate", "1");
         Fleet fleet = new Fleet(directory, BLOCKS);
-        assertThat(fleet.runSuccessfully("plan", "-detailed-exitcode")).doesNotContain(".git");
 
         write("app/.git/index", "2");
-        assertThat(fleet.runExpecting(2, "plan", "-detailed-exitcode"))
-                .contains("includes .git, vendor/.hg", ".dockerignore");
+        write("app/.hg/dirstate", "1");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
 
-        write("app/.dockerignore", ".git\n**/.hg");
-        assertThat(fleet.runExpecting(2, "plan", "-detailed-exitcode")).doesNotContain(".git");
+        write("app/.dockerignore", "!.git");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        write("app/.git/index", "3");
+        fleet.runExpecting(2, "plan", "-detailed-exitcode");
+    }
+
+    @Test
+    void a_tag_that_counted_a_repository_stays_until_the_context_changes() throws IOException {
+        write("app/.git/index", "1");
+        write("app/.dockerignore", ".dockerignore\n!.git");
+        Fleet fleet = new Fleet(directory, BLOCKS);
+
+        write("app/.dockerignore", ".dockerignore");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+        fleet.runSuccessfully("apply", "-auto-approve", "-replace=image.app");
     }
 
     @Test

@@ -179,19 +179,9 @@ class BuiltImagesTest {
         fleet.edit("\"typo\"", "host.bare");
         assertThat(fleet.runExpecting(8, "plan")).containsIgnoringWhitespaces("host.bare, which has no engine block");
         fleet.edit("build_host = host.bare", "preload = [\"typo.tar\"]");
-        ExpectedWarnings.assertRaised(ServiceWarnings.BUILD_PRELOAD_MISSING, fleet.runExpecting(0, "plan"));
+        ExpectedWarnings.assertRaised(ServiceWarnings.BUILD_PRELOAD_MISSING, fleet.runExpecting(8, "plan"));
         ImageArchive.writeEmpty(directory.resolve("typo.tar"));
         assertThat(fleet.runExpecting(0, "plan")).doesNotContain("Image archive not found");
-    }
-
-    @Test
-    void warns_of_a_git_directory_in_the_context_until_it_is_ignored() throws IOException {
-        Fleet fleet = new Fleet(directory, BLOCKS);
-        write("app/.git/HEAD", "ref: refs/heads/main");
-        ExpectedWarnings.assertRaised(ServiceWarnings.GIT_IN_BUILD_CONTEXT, fleet.runSuccessfully("plan"));
-
-        write("app/.dockerignore", ".git\n");
-        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
     }
 
     @Test
@@ -304,11 +294,12 @@ class BuiltImagesTest {
                 "swarm {}",
                 "swarm {}\nvariable \"token\" { sensitive = true }\n"
                         + BLOCKS.replace(CONTEXT, CONTEXT + "\nargs = { TOKEN = var.token, MODE = \"fast\" }"));
-        String output = fleet.runSuccessfully("plan", "-var=token=canary-1", "-out=saved")
-                + fleet.runSuccessfully("apply", "-var=token=canary-1", "saved");
+        String accept = "-accept=sensitive-build-argument";
+        String output = fleet.runSuccessfully("plan", "-var=token=canary-1", "-out=saved", accept)
+                + fleet.runSuccessfully("apply", "-var=token=canary-1", accept, "saved");
         String first = deployed(fleet);
         fleet.runSuccessfully("plan", "-var=token=canary-1", "-detailed-exitcode");
-        output += fleet.runSuccessfully("apply", "-var=token=canary-2", "-auto-approve");
+        output += fleet.runSuccessfully("apply", "-var=token=canary-2", "-auto-approve", accept);
 
         assertThat(deployed(fleet)).isNotEqualTo(first);
         assertThat(output).contains("fast").doesNotContain("canary");

@@ -28,6 +28,7 @@ public final class AdviceWorks {
     /** A secret that is not in the topology, so that only the swarm has it. */
     private static final String SECRET = "only-copy";
 
+    private static final Pattern ACCEPT = Pattern.compile("-accept=([\\w-]+)$");
     private static final Pattern REPLACE = Pattern.compile("-replace=((?:volume|fake_object)\\.\\w+)");
 
     private final SimulatedWorld world;
@@ -48,7 +49,10 @@ public final class AdviceWorks {
         this.world = world;
     }
 
-    /** Returns the apply that a plan advises when it is refused because volumes are lost, or objects may be orphans. */
+    /**
+     * Returns the apply that a plan advises when it is refused because volumes are lost, objects may be orphans, or a hazard needs
+     * consent.
+     */
     public static Optional<Operation> advisedConsent(TrialResult refused) {
         String volumes = refused.planDiagnostics().stream()
                 .filter(text -> text.startsWith(VolumeMonitor.LOST) || text.startsWith(ProviderObjectsTracked.ORPHAN))
@@ -56,14 +60,20 @@ public final class AdviceWorks {
                 .map(match -> match.group(1))
                 .distinct()
                 .collect(Collectors.joining(","));
-        Operation first = refused.operation();
+        String hazards = String.join(",", refusingHazards(refused));
         return refused.shape()
-                .filter(_ -> !volumes.isEmpty())
-                .map(shape -> new Operation(
-                        "apply",
-                        Operation.apply(shape.with("replace", volumes)).argument(),
-                        first.kill(),
-                        first.faults()));
+                .filter(_ -> !(volumes + hazards).isEmpty())
+                .map(shape -> volumes.isEmpty() ? shape.with("accept", hazards) : shape.with("replace", volumes))
+                .map(refused.operation()::withShape);
+    }
+
+    /** Returns the IDs of the hazards for which a plan was refused, and which the user can accept. */
+    static List<String> refusingHazards(TrialResult result) {
+        return result.planDiagnostics().stream()
+                .flatMap(text -> ACCEPT.matcher(text).results())
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
     }
 
     /** Notes what a disaster has left, for which skep is not to blame. */

@@ -95,8 +95,9 @@ final class FleetDifferences {
     private List<Unmade> find() {
         shape.services().keySet().forEach(this::compareService);
         objects(harness, "services")
+                .filter(service -> !service.at("/Spec/Labels").has("com.docker.stack.namespace"))
                 .map(service -> service.at("/Spec/Name").asString())
-                .filter(name -> !shape.services().containsKey(name))
+                .filter(name -> !shape.services().containsKey(TopologyShape.keyOf(name)))
                 .forEach(name -> found.add(new Unmade("service." + name, "still exists", false)));
         shape.volumes()
                 .forEach((volume, host) -> compare(
@@ -115,7 +116,8 @@ final class FleetDifferences {
     private void compareService(String name) {
         JsonNode spec = objects(harness, "services")
                 .map(service -> service.path("Spec"))
-                .filter(each -> each.path("Name").asString().equals(name))
+                .filter(each ->
+                        TopologyShape.keyOf(each.path("Name").asString()).equals(name))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
         JsonNode container = spec.at("/TaskTemplate/ContainerSpec");
@@ -136,7 +138,11 @@ final class FleetDifferences {
                 shape.setting("token"),
                 shape.setting("page"),
                 shape.setting("where-" + name));
-        compare("service." + name, actual, desired, needs.ofService(name));
+        compare(
+                "service." + name,
+                actual,
+                desired,
+                needs.ofService(name) || harness.data().isOn(silent, name));
     }
 
     private void compareHost(String host, String role) {

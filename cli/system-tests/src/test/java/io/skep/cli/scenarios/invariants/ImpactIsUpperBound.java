@@ -161,12 +161,12 @@ public final class ImpactIsUpperBound implements Invariant {
                     boolean unmounted = !now.isEmpty()
                             && now.stream().noneMatch(task -> task.volumes().contains(volume));
                     boolean saidLost = harness.volumes().isGivenUp(volume)
-                            || impact.path("losses")
-                                    .valueStream()
-                                    .anyMatch(loss -> isAbout(loss, service)
-                                            && texts(loss.path("volumes")).contains(volume));
-                    // A declared volume goes with its service, which VolumesComplete checks.
-                    boolean stays = !harness.volumes().follows(volume);
+                            || impact.path("losses").valueStream().anyMatch(loss -> isLossOf(loss, service, volume));
+                    // A declared volume goes with its service, which VolumesComplete checks. DataStays checks a single
+                    // task's.
+                    boolean stays = !harness.volumes().follows(volume)
+                            && !harness.data().hasKept(volume)
+                            && !movesVolumeOf(service, impact);
                     boolean saidLeft = Stream.concat(impact.path("left_behind").valueStream(), leftByShutdown.stream())
                             .anyMatch(named -> isAbout(named, service)
                                     && texts(named.path("volumes")).contains(volume));
@@ -178,6 +178,18 @@ public final class ImpactIsUpperBound implements Invariant {
             }
         }
         return Optional.empty();
+    }
+
+    /** A volume without a block has an address too. */
+    private static boolean isLossOf(JsonNode loss, String service, String volume) {
+        return loss.path("address").asString().equals("volume." + volume)
+                || (isAbout(loss, service) && texts(loss.path("volumes")).contains(volume));
+    }
+
+    private static boolean movesVolumeOf(String service, JsonNode impact) {
+        return impact.path("volumes")
+                .valueStream()
+                .anyMatch(move -> texts(move.path("services")).contains("service." + service));
     }
 
     private static List<String> texts(JsonNode array) {
@@ -216,6 +228,7 @@ public final class ImpactIsUpperBound implements Invariant {
                                 task.at("/Spec/ContainerSpec/Mounts")
                                         .valueStream()
                                         .map(mount -> mount.path("Source").asString(""))
+                                        .filter(source -> !source.isEmpty())
                                         .toList()));
             }
         });

@@ -1,5 +1,6 @@
 package io.skep.cli.scenarios.invariants;
 
+import io.skep.cli.scenarios.harness.SecretSpelling;
 import io.skep.cli.scenarios.harness.TopologyShape;
 import io.skep.cli.scenarios.harness.TrialResult;
 import io.skep.cli.simulation.SimulationHarness;
@@ -8,13 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Guarantee 7: no secret appears in the state, the journal or a message. The secrets checked here are join tokens,
- * unlock keys, private keys, and the password in a shape's secret and in its mounted file.
+ * Guarantee 7: no secret appears in the state, the journal or a message, in clear or in Base64. The secrets checked here are join
+ * tokens, unlock keys, private keys, and the password in a shape's secret, in its mounted file and in its stack's variables.
  */
 public final class NoSecretsExposed implements Invariant {
 
     private static final List<String> SECRET_MARKERS =
-            List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX);
+            SecretSpelling.inClearAndBase64(List.of("secretof", "SWMKEY", "PRIVATE KEY", TopologyShape.SECRET_PREFIX));
 
     private int checkedDocuments;
     private int checkedMessages;

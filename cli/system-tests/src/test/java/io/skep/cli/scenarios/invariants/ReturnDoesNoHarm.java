@@ -37,7 +37,8 @@ public final class ReturnDoesNoHarm implements Invariant {
                 && harness.disturbances().silentHosts().isEmpty()
                 && result.operation().verb().equals("apply")
                 && result.operation().isUndisturbed()
-                && !result.operation().isPartial();
+                && !result.operation().isPartial()
+                && AdviceWorks.refusingHazards(result).isEmpty();
         if (!mustTakeBack) {
             return Optional.empty();
         } else if (!result.isComplete()) {

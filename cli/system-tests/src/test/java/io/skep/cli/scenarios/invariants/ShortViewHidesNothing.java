@@ -29,9 +29,13 @@ import java.util.stream.Stream;
 public final class ShortViewHidesNothing implements Invariant {
     private static final Pattern ENTRY = Pattern.compile("\n(?=  # [^ (])");
     private static final Pattern OWN_TO_SKEP = Pattern.compile(
-            "(firewall_member|node_images|kept_images|job_timers)\\..*|package\\.skep_.*|network\\..*_default");
+            "(firewall_member|swarm_firewall|node_images|kept_images|job_timers)\\..*|package\\.skep_.*|network\\..*_default");
     private static final Pattern NO_CHANGE =
             Pattern.compile(" *(}|# \\(\\d+ unchanged attributes? hidden\\)|~ rolled_back .*)");
+    /** A stack's label that only repeats the image. */
+    private static final Pattern IMAGE_LABEL =
+            Pattern.compile("\n *~ labels += \\{\n *~ \"com\\.docker\\.stack\\.image\" .*(\n *# .*)?\n *}");
+
     private static final Pattern PLACEHOLDER = Pattern.compile("<key>|<its \\w+>");
     private static final Pattern IDENTITY = Pattern.compile(" {6}- (name|image|host) += .* -> null");
     private static final Pattern MOUNTS = Pattern.compile("(?s)\n {6}- mount += .*?\n {8}]");
@@ -195,9 +199,12 @@ public final class ShortViewHidesNothing implements Invariant {
 
     /** Returns the reasons and the values of an entry. */
     private static Stream<String> details(String entry) {
-        return entry.lines()
+        return IMAGE_LABEL
+                .matcher(entry)
+                .replaceAll("")
+                .lines()
                 .filter(line -> line.startsWith("  # (") || line.startsWith("   "))
-                .filter(line -> !NO_CHANGE.matcher(line).matches());
+                .filter(line -> !NO_CHANGE.matcher(line).matches() && !line.contains("~ \"com.docker.stack.image\""));
     }
 
     /** An entry for several resources has a placeholder where a value only repeats the host. */

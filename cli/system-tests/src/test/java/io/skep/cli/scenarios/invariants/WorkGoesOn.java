@@ -1,7 +1,6 @@
 package io.skep.cli.scenarios.invariants;
 
 import io.skep.cli.scenarios.harness.TrialResult;
-import io.skep.cli.scenarios.harness.VolumeMonitor;
 import io.skep.cli.scenarios.invariants.FleetDifferences.Unmade;
 import io.skep.cli.simulation.SimulationHarness;
 import io.skep.plans.core.deferral.Deferral;
@@ -30,7 +29,9 @@ public final class WorkGoesOn implements Invariant {
     }
 
     private static Optional<String> findBlocked(Set<String> silent, TrialResult result, List<Unmade> unmade) {
-        if (silent.isEmpty() || !result.operation().isUndisturbed() || asksForConsent(result)) {
+        if (silent.isEmpty()
+                || !result.operation().isUndisturbed()
+                || AdviceWorks.advisedConsent(result).isPresent()) {
             return Optional.empty();
         }
         if (!result.isComplete()) {
@@ -41,10 +42,6 @@ public final class WorkGoesOn implements Invariant {
                         !change.needsSilentHost() && !result.operation().isPartial())
                 .findFirst()
                 .map(change -> change.address() + " " + change.detail() + ", although it does not need " + silent);
-    }
-
-    private static boolean asksForConsent(TrialResult result) {
-        return result.planDiagnostics().stream().anyMatch(text -> text.startsWith(VolumeMonitor.LOST));
     }
 
     private static List<String> namedAsLeftOut(Plan plan) {

@@ -8,7 +8,6 @@ import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.warning.SpellingWarnings;
 import io.skep.swarm.warning.ClusterWarnings;
 import io.skep.swarm.warning.ServiceWarnings;
-import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -279,19 +278,11 @@ class CommonMistakesTest {
     }
 
     @Test
-    void a_service_that_can_leave_its_volume_is_told_to_declare_it() throws IOException {
+    void a_volume_needs_no_block() throws IOException {
         String mount = "mount { source = \"data\"  target = \"/data\" }\n";
         String second = "host \"b\" {\ndriver \"simulated\" {}\nengine {}\nswarm { role = \"worker\" }\n}\n";
 
-        ExpectedWarnings.assertRaised(VolumeWarnings.NOT_PINNED, validate(0, second + service(mount)));
-        assertThat(validate(0, second + service(mount) + "volume \"data\" { name = \"data\"  host = host.b }"))
-                .doesNotContain("Warning");
-        assertThat(validate(0, second + service(mount + "host = host.b"))).doesNotContain("Warning");
-        assertThat(validate(0, second + service(mount + "constraints = [\"node.role==manager\"]")))
-                .doesNotContain("Warning");
-        assertThat(validate(0, service(mount))).doesNotContain("Warning");
-        assertThat(validate(0, second + service(mount.replace("\"data\"", "\"model-cache\""))))
-                .doesNotContain("Warning");
+        assertThat(validate(0, second + service(mount))).doesNotContain("Warning");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.state.State;
+import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -128,9 +129,13 @@ class ExamplesTest {
                 .map(declared -> components.withDerivedConfiguration(declared, diagnostics));
         assertThat(diagnostics.list()).noneMatch(Diagnostic::isError);
         State emptyState = new State("lineage", 0, "", new TreeMap<>(), new TreeMap<>());
+        Topology completed = topology.orElseThrow();
+        for (PlannedImplication implication : components.rules().implications()) {
+            completed = implication.assume(completed, emptyState.resources());
+        }
         Plan plan = new Planner(
                         components.types(), components.rules(), (_, _) -> Optional.empty(), new SecretDigest("lineage"))
-                .plan(topology.orElseThrow(), emptyState, Observations.NONE, PlanOptions.DEFAULT)
+                .plan(completed, emptyState, Observations.NONE, PlanOptions.DEFAULT)
                 .plan()
                 .orElseThrow();
         return new WarningSelection(reader.acceptances())

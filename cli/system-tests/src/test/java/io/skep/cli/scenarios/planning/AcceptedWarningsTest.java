@@ -38,6 +38,8 @@ class AcceptedWarningsTest {
     private static final String HAZARD = StackWarnings.PORT_ON_ALL_ADDRESSES.label();
     private static final String ACCEPT_PORT = "accept_warnings = { port-on-all-addresses = \"A firewall closes it.\" }";
 
+    private static final String CONSENT = "-accept=port-on-all-addresses";
+
     @TempDir
     private Path directory;
 
@@ -59,7 +61,7 @@ class AcceptedWarningsTest {
 
     @Test
     void the_warnings_stand_above_the_question_with_the_worst_last() {
-        String output = skep.output(new StringWriter(), "no\n", 1, "apply");
+        String output = skep.output(new StringWriter(), "no\n", 1, "apply", CONSENT);
 
         assertThat(output)
                 .containsSubsequence("service.shop_db", NOTICE, HAZARD, "skep explain ", "Plan: ", "Type \"yes\"");
@@ -70,7 +72,7 @@ class AcceptedWarningsTest {
 
     @Test
     void the_impact_stands_right_above_the_warnings() throws IOException {
-        skep.output(0, "apply", "-auto-approve");
+        skep.output(0, "apply", "-auto-approve", CONSENT);
         write(
                 "compose.yaml",
                 Files.readString(directory.resolve("compose.yaml")).replace("db:1", "db:2"));
@@ -83,7 +85,7 @@ class AcceptedWarningsTest {
     @ParameterizedTest
     @ValueSource(strings = {"-no-color", "-concise", "-markdown", "-html"})
     void every_view_of_a_saved_plan_has_its_warnings(String view) {
-        skep.output(0, "plan", "-out=next.plan");
+        skep.output(0, "plan", "-out=next.plan", CONSENT);
 
         assertThat(skep.output(0, "show", view, "next.plan"))
                 .contains(COMPOSE_NOTICE, "compose.yaml")
@@ -92,7 +94,7 @@ class AcceptedWarningsTest {
 
     @Test
     void json_has_the_id_the_risk_and_the_resources() {
-        String lines = skep.output(0, "plan", "-json", "-out=next.plan");
+        String lines = skep.output(0, "plan", "-json", "-out=next.plan", CONSENT);
         JsonNode hazard = JsonMapper.shared()
                 .readTree(skep.output(0, "show", "-json", "next.plan"))
                 .at("/warnings/2");
@@ -100,14 +102,14 @@ class AcceptedWarningsTest {
         assertThat(hazard.path("id").asString()).isEqualTo("port-on-all-addresses");
         assertThat(hazard.path("category").asString()).isEqualTo("hazard");
         assertThat(hazard.path("risk").asString()).isEqualTo("exposure");
-        assertThat(hazard.path("addresses")).hasToString("[\"stack.shop\"]");
+        assertThat(hazard.path("addresses")).hasToString("[\"stack.shop\",\"service.shop_db\"]");
         assertThat(lines.lines().map(JsonMapper.shared()::readTree).map(line -> line.path("diagnostic")))
                 .containsOnlyOnce(hazard);
     }
 
     @Test
     void a_command_that_only_looks_shows_the_hazards_but_not_the_notices() {
-        skep.output(0, "apply", "-auto-approve");
+        skep.output(0, "apply", "-auto-approve", CONSENT);
 
         assertThat(skep.output(0, "ps")).contains(HAZARD).doesNotContain("[notice");
         assertThat(skep.output(0, "validate")).contains(HAZARD, COMPOSE_NOTICE);
@@ -128,7 +130,7 @@ class AcceptedWarningsTest {
 
     @Test
     void accepting_a_warning_changes_no_resource() throws IOException {
-        skep.output(0, "apply", "-auto-approve");
+        skep.output(0, "apply", "-auto-approve", CONSENT);
         writeStack(ACCEPT_PORT);
         write("hosts.hcl", HOSTS + "swarm {\n  accept_warnings = { even-manager-count = \"A lab.\" }\n}\n");
 
@@ -141,7 +143,7 @@ class AcceptedWarningsTest {
     void a_block_does_not_accept_the_warning_of_another() throws IOException {
         write("other.hcl", "network \"web\" {\n  " + ACCEPT_PORT + "\n}\n");
 
-        String output = skep.output(0, "plan");
+        String output = skep.output(8, "plan");
 
         assertRaised(CatalogWarnings.UNUSED_ACCEPTANCE, output);
         assertThat(output).contains(HAZARD, "on other.hcl line 2", "about this block");
@@ -198,9 +200,10 @@ class AcceptedWarningsTest {
                 }
                 """);
 
-        assertThat(skep.output(0, "plan")).doesNotContain("impossible-constraint", "unused-acceptance");
+        assertThat(skep.output(0, "plan", "-accept=no-suitable-node"))
+                .doesNotContain("impossible-constraint", "unused-acceptance");
         write("modules.hcl", "module \"db\" { source = \"./db\" }\n");
-        assertThat(skep.output(0, "plan")).contains("impossible-constraint");
+        assertThat(skep.output(0, "plan", "-accept=no-suitable-node")).contains("impossible-constraint");
     }
 
     @Test
@@ -214,7 +217,7 @@ class AcceptedWarningsTest {
                 output "got" { value = module.own.got }
                 """);
 
-        assertThat(skep.output(0, "plan")).contains("got = \"anything\"");
+        assertThat(skep.output(0, "plan", CONSENT)).contains("got = \"anything\"");
     }
 
     @Test
@@ -226,15 +229,15 @@ class AcceptedWarningsTest {
 
     @Test
     void an_acceptance_is_not_called_unused_by_a_partial_plan_or_where_that_is_accepted() throws IOException {
-        write("skep.hcl", "skep {\n  accept_warnings = { local-data-lost = \"A lab.\" }\n}\n");
-        assertThat(skep.output(0, "plan")).contains("This plan has no warning local-data-lost.");
+        write("skep.hcl", "skep {\n  accept_warnings = { network-in-use = \"A lab.\" }\n}\n");
+        assertThat(skep.output(0, "plan", CONSENT)).contains("This plan has no warning network-in-use.");
         assertThat(skep.output(0, "plan", "-target=host.node")).doesNotContain("unused-acceptance");
 
         write(
                 "skep.hcl",
-                "skep {\n  accept_warnings = { local-data-lost = \"A lab.\", unused-acceptance = \"Rare.\" }\n}\n");
+                "skep {\n  accept_warnings = { network-in-use = \"A lab.\", unused-acceptance = \"Rare.\" }\n}\n");
 
-        assertThat(skep.output(0, "plan")).doesNotContain("unused-acceptance");
+        assertThat(skep.output(0, "plan", CONSENT)).doesNotContain("unused-acceptance");
     }
 
     @ParameterizedTest
@@ -251,9 +254,13 @@ class AcceptedWarningsTest {
     }
 
     @Test
-    void strict_fails_for_a_hazard_and_neither_saves_nor_applies_the_plan() {
+    void strict_fails_for_a_hazard_and_neither_saves_nor_applies_the_plan() throws IOException {
+        write("compose.yaml", "services: { db: { image: 'db:1', privileged: true } }");
+
         assertThat(skep.output(8, "plan", "-strict", "-out=next.plan"))
-                .containsSubsequence(HAZARD, "does not accept the hazard port-on-all-addresses");
+                .containsSubsequence(
+                        StackWarnings.HOST_ACCESS_IGNORED.label(),
+                        "does not accept the hazard compose-host-access-ignored");
         assertThat(directory.resolve("next.plan")).doesNotExist();
         skep.output(8, "apply", "-strict", "-auto-approve");
         skep.output(0, "plan", "-out=next.plan");
@@ -264,7 +271,7 @@ class AcceptedWarningsTest {
 
     @Test
     void a_saved_plan_tells_of_the_edits_that_it_leaves_out() throws IOException {
-        skep.output(0, "plan", "-out=next.plan");
+        skep.output(0, "plan", "-out=next.plan", CONSENT);
         write(
                 "compose.yaml",
                 Files.readString(directory.resolve("compose.yaml")).replace("db:1", "db:2"));
@@ -289,8 +296,9 @@ class AcceptedWarningsTest {
                 .contains(
                         "A hazard (exposure)",
                         "A Compose file limits a port",
+                        CONSENT,
                         "accept_warnings = { port-on-all-addresses = ");
-        assertThat(skep.output(0, "explain", "warnings")).contains("! port-on-all-addresses", "  even-manager-count");
+        assertThat(skep.output(0, "explain", "warnings")).contains("x port-on-all-addresses", "  even-manager-count");
     }
 
     private void writeStack(String line) throws IOException {

@@ -66,7 +66,7 @@ class DeferredChangesTest extends SilentHostFixture {
     @Test
     void the_removal_of_the_silent_host_has_no_impact_on_a_service_that_has_left_it() throws IOException {
         declare("");
-        edit("# web", "host = host.c\n mount { source = \"cache\"  target = \"/cache\" }");
+        edit("# web", "host = host.c\n mount { source = \"cache\"  target = \"/cache\"  read_only = true }");
         applyAndSilence();
         edit("host = host.c", "host = host.a");
         assertThat(apply(0)).contains("The data cannot be copied").doesNotContain("copy the data first");

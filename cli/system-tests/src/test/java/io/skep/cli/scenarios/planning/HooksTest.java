@@ -71,16 +71,25 @@ class HooksTest extends CommandFixture {
     }
 
     @Test
-    void the_plan_warns_about_a_local_program_that_cannot_run() throws IOException {
+    void a_plan_that_would_run_a_missing_program_is_refused() throws IOException {
         write("main.hcl", TOPOLOGY.replace("\"sh\", \"hook.sh\"", "\"./other.sh\""));
-        assertThat(planOutput()).containsIgnoringWhitespaces("runs \"./other.sh\", which does not exist");
+        assertThat(expect(8, "plan").out()).containsIgnoringWhitespaces("runs \"./other.sh\", which does not exist");
 
-        ExpectedWarnings.assertRaised(PlanWarnings.HOOK_CANNOT_RUN, planOutput());
+        ExpectedWarnings.assertRaised(
+                PlanWarnings.HOOK_CANNOT_RUN, expect(8, "plan").out());
         write("other.sh", SCRIPT);
-        assertThat(planOutput()).containsIgnoringWhitespaces("which is not an executable file");
+        assertThat(expect(8, "plan").out()).containsIgnoringWhitespaces("which is not an executable file");
 
         assertThat(directory.resolve("other.sh").toFile().setExecutable(true)).isTrue();
         assertThat(planOutput()).doesNotContain("Hook cannot run");
+    }
+
+    @Test
+    void a_missing_program_does_not_refuse_a_plan_that_runs_no_hook() throws IOException {
+        expect(0, "apply", "-auto-approve");
+        write("main.hcl", TOPOLOGY.replace("\"sh\", \"hook.sh\"", "\"./other.sh\""));
+
+        assertThat(planOutput()).contains(PlanWarnings.HOOK_CANNOT_RUN.label(), "1 to change");
     }
 
     @Test

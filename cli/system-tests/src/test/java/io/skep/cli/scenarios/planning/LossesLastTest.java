@@ -59,7 +59,8 @@ class LossesLastTest extends FleetFixture {
     void a_volume_and_a_machine_go_after_their_successors_work() throws IOException {
         apply(MANAGER + database("old") + machine("worn", ""));
 
-        String output = apply(MANAGER + database("young") + machine("fresh", ""));
+        writeTopology(MANAGER + database("young") + machine("fresh", ""));
+        String output = succeed("apply", "-auto-approve", "-parallelism=1", "-accept=volume-renamed");
 
         assertThat(output).containsSubsequence("Create service young", "Remove service old", "Keep volume old");
         assertThat(output).containsSubsequence("Configure Docker Engine on fresh", "Destroy host worn");
@@ -70,7 +71,9 @@ class LossesLastTest extends FleetFixture {
         apply(MANAGER + database("old") + machine("worn", ""));
         writeTopology(MANAGER + database("young") + machine("fresh", "version = \"99.1\""));
 
-        assertThat(skep.run("apply", "-auto-approve", "-parallelism=1").out()).contains("99.1", "Failed");
+        assertThat(skep.run("apply", "-auto-approve", "-parallelism=1", "-accept=volume-renamed")
+                        .out())
+                .contains("99.1", "Failed");
 
         assertThat(succeed("state", "list")).contains("service.old", "volume.old", "host.worn");
         assertThat(world.has("worn")).isTrue();

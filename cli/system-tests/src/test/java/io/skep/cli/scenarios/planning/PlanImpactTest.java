@@ -45,8 +45,9 @@ class PlanImpactTest extends FleetFixture {
               image       = "postgres:17"
               constraints = ["node.role==worker"]
               mount {
-                source = "data"
-                target = "/data"
+                source    = "data"
+                target    = "/data"
+                read_only = true
               }
             }
             service "admin" {

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Compares what plans say about tasks and their data with what the simulated swarm then does. */
+/** Compares what plans say about tasks and their data with what the simulated swarm then does. A read-only mount ties no task. */
 @Tag("long")
 class TaskImpactTest extends FleetFixture {
     private static final String TOPOLOGY = """
@@ -47,7 +47,7 @@ class TaskImpactTest extends FleetFixture {
             service "db" {
               image    = "db:${var.tag}"
               networks = [network.back]
-              mount { source = "data"  target = "/data" }
+              mount { source = "data"  target = "/data"  read_only = true }
               %s
             }
             """;
@@ -165,10 +165,12 @@ class TaskImpactTest extends FleetFixture {
                     {"Type": "bind", "Source": "/srv/books", "Target": "/books"},
                     {"Type": "bind", "Source": "/var/run/docker.sock", "Target": "/docker.sock"}]}}}"""));
 
-        assertThat(output(0, "plan", "-var", "on=w1"))
+        assertThat(output(8, "plan", "-var", "on=w1"))
                 .contains("not managed by skep", "ledger: /srv/books (")
                 .doesNotContain("service.db");
-        assertThat(impact("-var", "on=w1").path("services_complete").asBoolean())
+        assertThat(impact("-var", "on=w1", "-accept=local-data-left-behind")
+                        .path("services_complete")
+                        .asBoolean())
                 .isTrue();
         assertThat(output(0, "plan", "-refresh=false", "-var", "on=w1")).contains("others may be affected");
     }
@@ -197,7 +199,7 @@ class TaskImpactTest extends FleetFixture {
         deploy("");
         writeSettings(settings.replace("  ", "\n") + "\nenv = { A = \"b\" }");
 
-        RunResult apply = skep.run("apply", "-auto-approve");
+        RunResult apply = skep.run("apply", "-auto-approve", "-accept=no-suitable-node");
 
         assertThat((apply.out() + apply.err()).replaceAll("\\s+", " ")).contains("Tasks will have no node", error);
         assertThat(apply.exit()).isNotZero();

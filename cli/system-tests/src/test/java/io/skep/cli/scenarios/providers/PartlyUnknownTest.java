@@ -362,7 +362,7 @@ class PartlyUnknownTest {
                         .run(8, "plan"))
                 .contains("cannot be sensitive");
         project.write(topology.formatted("nonsensitive(terraform_data.vm.output.ip)"))
-                .run(0, "plan");
+                .run(0, "plan", "-accept=host-key-unknown");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.cli.warning.CommandWarnings;
 import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.testing.ExpectedWarnings;
@@ -88,10 +87,25 @@ class RaisedWarningsTest {
     }
 
     @Test
-    void a_removed_block_in_a_tf_file_should_say_whether_it_destroys() throws IOException {
-        project.write("main.hcl", TERRAFORM_FILES).write("main.tf", "removed { from = terraform_data.old }\n");
+    void a_file_that_is_ignored_for_its_letter_case_does_not_lose_its_resources() throws IOException {
+        String host = "host \"old\" { driver \"simulated\" {} }\n";
+        project.write(VARIABLE + host).write("Hosts.HCL", host).apply();
 
-        ExpectedWarnings.assertRaised(TopologyWarnings.REMOVED_WITHOUT_LIFECYCLE, project.run(0, "plan"));
+        project.write(VARIABLE);
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.FILE_NAME_CASE, project.run(8, "plan"));
+    }
+
+    @Test
+    void a_removed_block_in_a_tf_file_should_say_whether_it_destroys() throws IOException {
+        project.write("main.hcl", TERRAFORM_FILES + "host \"old\" { driver \"simulated\" {} }\n")
+                .apply();
+        project.write("main.hcl", TERRAFORM_FILES).write("main.tf", "removed { from = host.older }\n");
+        project.run(0, "plan");
+
+        project.write("main.tf", "removed { from = host.old }\n");
+
+        ExpectedWarnings.assertRaised(TopologyWarnings.REMOVED_WITHOUT_LIFECYCLE, project.run(8, "plan"));
     }
 
     @Test
@@ -101,20 +115,20 @@ class RaisedWarningsTest {
         String plan = project.write(HOST.formatted(true)).run(0, "plan", "-var=user=walnut");
 
         ExpectedWarnings.assertRaised(TopologyWarnings.SENSITIVE_VALUE_IN_CLEAR, plan);
-        ExpectedWarnings.assertRaised(PlanWarnings.STATE_LACKS_SENSITIVE_MARKS, plan);
-        assertThat(plan).contains("will mark sensitive values");
+        assertThat(plan).contains("will update the state");
     }
 
     @Test
-    void an_output_that_becomes_sensitive_stays_in_earlier_generations() throws IOException {
+    void a_generation_from_which_a_secret_cannot_be_removed_is_named() throws IOException {
         String topology =
                 "variable \"word\" { sensitive = %1$s }\noutput \"word\" {\nvalue = var.word\nsensitive = %1$s\n}\n";
         project.write(topology.formatted(false)).apply("-var=word=walnut");
+        project.write(".skep/state/state-0.json", "damaged");
 
         String applied = project.write(topology.formatted(true)).apply("-var=word=walnut");
 
-        ExpectedWarnings.assertRaised(PlanWarnings.STATE_HOLDS_SECRETS, applied);
-        ExpectedWarnings.assertRaised(CommandWarnings.SECRETS_IN_GENERATIONS, applied);
+        ExpectedWarnings.assertRaised(PlanWarnings.SECRETS_IN_GENERATIONS, applied);
+        assertThat(applied).contains("state-0.json");
     }
 
     @Test

@@ -110,7 +110,7 @@ class ResourcesInModulesTest {
                   }
                 }
                 """);
-        project.run(0, "plan", "-out=next.plan");
+        project.run(0, "plan", "-out=next.plan", "-accept=host-key-unknown");
 
         Plan plan = PlanFile.read(project.directory.resolve("next.plan"), components.types(), StateEncryption.NONE);
         assertThat(Objects.requireNonNull(plan.desired().get(Address.parse("host.vm[1]")))

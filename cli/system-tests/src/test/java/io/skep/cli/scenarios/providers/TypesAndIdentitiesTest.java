@@ -105,12 +105,12 @@ class TypesAndIdentitiesTest {
     }
 
     @Test
-    void removed_without_lifecycle_warns_only_in_a_file_that_opentofu_reads() throws IOException {
+    void removed_without_lifecycle_is_refused_only_in_a_file_that_opentofu_reads() throws IOException {
         String removed = "removed { from = fake_object.a }\n";
-        assertThat(project.write(removed).run(0, "validate")).doesNotContain("Warning");
-        assertThat(project.write("m/main.tf", removed)
-                        .write("module \"m\" { source = \"./m\" }\n")
-                        .run(0, "validate"))
-                .contains("OpenTofu would only forget it");
+        String module = "module \"m\" { source = \"./m\" }\n";
+        project.write("m/main.tf", OBJECT).write(OBJECT + module).apply();
+
+        assertThat(project.write(removed + module).run(0, "plan")).doesNotContain("Warning");
+        assertThat(project.write("m/main.tf", removed).run(8, "plan")).contains("OpenTofu would only forget it");
     }
 }

@@ -272,7 +272,8 @@ class UnknownIsNotUnsetTest {
 
         assertThat(project.run(1, "plan", "-var=revision=2"))
                 .contains("volume.shared (", "may stay the same", "-target=");
-        assertThat(project.run(0, "plan", "-var=generation=2")).contains("volume.shared must be replaced");
+        assertThat(project.run(8, "plan", "-var=generation=2"))
+                .contains("volume.shared must be replaced", "volume-replaced");
     }
 
     @Test
@@ -386,7 +387,7 @@ class UnknownIsNotUnsetTest {
     }
 
     @Test
-    void a_secret_line_in_a_new_public_file_gets_a_warning() throws IOException {
+    void a_secret_line_in_a_new_file_needs_no_consent() throws IOException {
         String blocks = """
                 file "ini" {
                   path        = "/etc/app.ini"
@@ -402,7 +403,7 @@ class UnknownIsNotUnsetTest {
                 locals { secret = sensitive(terraform_data.site.id) }
                 """;
 
-        assertThat(write(blocks.formatted("null")).run(0, "plan")).contains("readable by all");
+        assertThat(write(blocks.formatted("null")).run(0, "plan")).doesNotContain("readable by all");
         assertThat(write(blocks.formatted("\"0640\"")).run(0, "plan")).doesNotContain("readable by all");
     }
 }

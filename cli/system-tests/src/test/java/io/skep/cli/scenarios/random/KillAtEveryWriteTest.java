@@ -56,6 +56,8 @@ class KillAtEveryWriteTest {
         "redestroy, 30",
         "certify, 10",
         "rotate, 10",
+        "revoke, 10",
+        "rekey, 5",
         "drain, 10",
         "activate, 5",
         "rebalance, 5"
@@ -100,7 +102,8 @@ class KillAtEveryWriteTest {
             case "pinned" -> PINNED;
             case "drain", "activate", "rebalance" -> SURGING;
             case "certify" -> TWO_HOSTS;
-            case "rotate" -> TWO_HOSTS + " :tls=0";
+            case "rotate", "revoke" -> TWO_HOSTS + " :tls=0";
+            case "rekey" -> TWO_HOSTS;
             default -> SMALL;
         };
     }
@@ -125,6 +128,8 @@ class KillAtEveryWriteTest {
                     case "open" -> apply(UPGRADED, -killPoint);
                     case "certify" -> apply(TWO_HOSTS + " :tls=0", -killPoint);
                     case "rotate" -> apply(TWO_HOSTS + " :tls=1", -killPoint);
+                    case "revoke" -> apply(TWO_HOSTS + " :tls=0 :client=ann", -killPoint);
+                    case "rekey" -> apply(TWO_HOSTS + " :ssh=1", -killPoint);
                     case "network" -> apply(SMALL + " :mtu=1400", -killPoint);
                     case "pinned" -> apply(PINNED + " :mtu=1400", -killPoint);
                     case "drain", "activate" -> new Operation("skep", variant + " delta", -killPoint, "");

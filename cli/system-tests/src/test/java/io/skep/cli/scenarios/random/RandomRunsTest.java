@@ -79,6 +79,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_on_public_addresses_and_behind_firewalls() throws Exception {
+        runSeries(new Series("exposed", ExposureScenarios::scenario, Math.ceilDiv(RUNS, 15)));
+    }
+
+    @Test
     void invariants_hold_while_tunnels_change() throws Exception {
         runSeries(new Series("tunnel", SettingScenarios::withTunnels, Math.ceilDiv(RUNS, 20)));
     }
@@ -159,6 +164,11 @@ public class RandomRunsTest {
     @Test
     void invariants_hold_while_tasks_take_time_to_stop() throws Exception {
         runSeries(new Series("graceful", GraceScenarios::scenario, Math.ceilDiv(RUNS, 8)));
+    }
+
+    @Test
+    void invariants_hold_for_data_in_undeclared_and_anonymous_volumes() throws Exception {
+        runSeries(new Series("hurried", DataScenarios::scenario, Math.ceilDiv(RUNS, 8)));
     }
 
     @Test

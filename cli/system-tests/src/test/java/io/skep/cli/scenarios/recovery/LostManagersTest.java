@@ -9,6 +9,7 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ class LostManagersTest extends FleetFixture {
         write("db.hcl", """
                 service "db" {
                   image = "db:1"
-                  mount { source = "data"  target = "/data" }
+                  mount { source = "data"  target = "/data"  read_only = true }
                 }
                 """);
         succeed("apply", "-auto-approve");
@@ -150,6 +151,7 @@ class LostManagersTest extends FleetFixture {
         clock.pause(Duration.ofSeconds(30));
 
         assertThat(output(1, "plan")).contains("is locked", "SKEP_UNLOCK_KEY", " swarm unlock");
+        Files.delete(directory.resolve(".skep/keys/swarm_unlock_key"));
         assertThat(output(1, "swarm", "unlock")).contains("is locked, and SKEP_UNLOCK_KEY is not set");
         skep = skep.with(Map.of("SKEP_UNLOCK_KEY", "SWMKEY-1-wrong"));
         assertThat(output(1, "swarm", "unlock"))

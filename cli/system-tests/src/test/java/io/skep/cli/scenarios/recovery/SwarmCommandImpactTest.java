@@ -134,7 +134,7 @@ class SwarmCommandImpactTest extends FleetFixture {
                 swarm { autolock = %s }
                 service "db" {
                   image = "db:1"
-                  mount { source = "data"  target = "/data" }
+                  mount { source = "data"  target = "/data"  read_only = true }
                 }
                 """.formatted(managers, autolock));
         succeed("apply", "-auto-approve");

@@ -163,11 +163,40 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
-    void a_volume_that_starts_empty_beside_an_old_copy_says_so() throws IOException {
+    void a_removed_volume_gets_its_data_back_on_another_host() throws IOException {
         apply(HOSTS);
-        String output = apply(PLAIN.replace("host = host.b", "host = host.a"));
-        ExpectedWarnings.assertRaised(VolumeWarnings.OLD_COPY_NOT_USED, output);
-        assertThat(output).contains("skep volume restore db -copy=db.old-1");
+        assertThat(apply(PLAIN.replace("host = host.b", "host = host.a"))).contains("b has kept its data as db.old-1");
+        assertThat(data("a", "db")).contains("rows");
+    }
+
+    @Test
+    void replace_starts_empty_beside_an_old_copy() throws IOException {
+        apply(HOSTS);
+        writeTopology(PLAIN);
+        run(0, "apply -auto-approve -replace=volume.db");
+        assertThat(data("b", "db")).contains("");
+        assertThat(data("b", "db.old-1")).contains("rows");
+    }
+
+    @Test
+    void a_volume_does_not_start_empty_while_its_last_data_is_on_a_host_that_is_no_node() throws IOException {
+        String outside = "swarm { role = \"worker\" }";
+        apply(HOSTS.replace(outside, ""));
+        String onA = PLAIN.replace("host = host.b", "host = host.a");
+        writeTopology(onA.replace(outside, ""));
+        ExpectedWarnings.assertRaised(VolumeWarnings.OLD_COPY_NOT_USED, run(8, "apply -auto-approve"));
+
+        apply(onA);
+        assertThat(data("a", "db")).contains("rows");
+    }
+
+    @Test
+    void superseded_data_does_not_return_and_refuses_nothing() throws IOException {
+        run(0, "apply -replace=volume.db -auto-approve");
+        writeTopology(HOSTS);
+        run(0, "apply -erase-volumes -auto-approve");
+        assertThat(apply(PLAIN)).contains("skep volume restore db -copy=db.old-1");
+        assertThat(data("b", "db")).contains("");
     }
 
     @Test
@@ -203,15 +232,17 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
-    void a_new_label_is_pointed_to_moved_and_that_advice_keeps_the_data() throws IOException {
-        String renamed = PLAIN.replace("volume \"db\"", "volume \"pgdata\"").replace("volume.db.", "volume.pgdata.");
-        writeTopology(renamed);
-        String plan = run(0, "plan");
-        ExpectedWarnings.assertRaised(VolumeWarnings.VOLUME_RENAMED, plan);
-        assertThat(plan).contains("seems to be renamed", "moved { from = volume.db to = volume.pgdata }");
+    void a_new_label_with_the_same_name_moves_the_volume_and_its_backup() throws IOException {
+        apply(BACKED_UP);
+        String output = apply(BACKED_UP
+                .replace("volume \"db\" {", "volume \"pgdata\" { name = \"db\"")
+                .replace("volume.db.", "volume.pgdata."));
 
-        apply(renamed.replace("host = host.b", "host = host.b\n name = \"db\"")
-                + "moved {\n from = volume.db\n to = volume.pgdata\n}\n");
+        assertThat(output)
+                .contains(
+                        "volume.db has moved to volume.pgdata",
+                        "backup.db has moved to backup.pgdata",
+                        "0 to add, 0 to change, 0 to destroy");
         assertThat(data("b", "db")).contains("rows");
     }
 
@@ -235,6 +266,17 @@ class WayBackTest extends FleetFixture {
         run(0, "destroy -auto-approve");
         assertThat(calls).anyMatch(call -> call.contains("now last"));
         assertThat(world.names()).isEmpty();
+    }
+
+    @Test
+    void a_last_backup_may_fail_if_the_host_keeps_the_data() throws IOException {
+        apply(BACKED_UP);
+        failing = "now last";
+
+        String applied = apply(HOSTS.replace("  engine {}\n  swarm { role = \"worker\" }\n", ""));
+
+        ExpectedWarnings.assertRaised(ProgressWarnings.BACKUP_PROBLEM, applied);
+        assertThat(applied).contains("Only the old copy on b will have the newest data");
     }
 
     @Test
@@ -272,7 +314,7 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
-    void another_repository_is_told_to_leave_the_snapshots_behind() throws IOException {
+    void another_repository_gets_a_backup_at_once_and_is_told_to_leave_the_snapshots_behind() throws IOException {
         apply(BACKED_UP);
         String mistyped = BACKED_UP.replace("s3.invalid/db", "s3.invalid/bd");
         writeTopology(mistyped);
@@ -286,7 +328,9 @@ class WayBackTest extends FleetFixture {
             assertThat(plan).contains("keeps 1 good snapshot. The newest is snapshot " + snapshot);
         }
 
-        apply(mistyped);
+        writeTopology(mistyped);
+        assertThat(run(0, "apply -auto-approve")).contains("Back up volume db on b");
+        run(0, "plan -detailed-exitcode");
         writeTopology(BACKED_UP);
         assertThat(run(0, "plan")).doesNotContain("former repository");
     }
@@ -303,38 +347,52 @@ class WayBackTest extends FleetFixture {
     }
 
     @Test
-    void a_plan_that_cannot_read_the_repository_says_that_the_apply_stops_at_a_snapshot() throws IOException {
+    void an_old_copy_returns_in_one_apply_although_the_plan_cannot_read_the_repository() throws IOException {
         apply(BACKED_UP);
         apply(HOSTS);
         writeTopology(BACKED_UP.replace("host = host.b", "host = host.a"));
 
         world.write("a", BackupType.SIMULATED_SNAPSHOTS, "restic: not found");
-        String plan = run(0, "plan -out=next.plan");
+        run(0, "plan -out=next.plan");
         world.write("a", BackupType.SIMULATED_SNAPSHOTS, "[" + snapshot(1, "shop", "db") + "]");
 
-        ExpectedWarnings.assertRaised(VolumeWarnings.SECOND_APPLY_NEEDED, plan);
-        assertThat(plan).contains("this apply stops before the volume").doesNotContain("starts empty");
-        assertThat(run(6, "apply next.plan")).contains("was not created empty");
-        assertThat(run(0, "plan")).contains("This plan restores snapshot 00000001");
+        run(0, "apply next.plan");
+        assertThat(data("a", "db")).contains("rows");
     }
 
     @Test
-    void a_new_volume_does_not_start_in_silence_beside_snapshots_of_another_name() throws IOException {
+    void a_new_volume_does_not_start_empty_beside_snapshots_of_another_name() throws IOException {
+        apply(BACKED_UP);
+        String id = world.runBackupTimer("b", "db").orElseThrow();
+        writeTopology(HOSTS);
+        run(0, "apply -erase-volumes -auto-approve");
+        writeTopology(BACKED_UP.replace("volume \"db\"", "volume \"pg\"").replace("volume.db.", "volume.pg."));
+        run(0, "plan -refresh=false -out=unaware.plan");
+        assertThat(run(6, "apply unaware.plan")).contains("was not created empty", "snapshots of volume db");
+
+        String plan = run(8, "plan");
+        ExpectedWarnings.assertRaised(VolumeWarnings.SNAPSHOTS_OF_OTHER_NAME, plan);
+        assertThat(plan)
+                .contains("skep apply -target=volume.pg -replace=volume.pg skep volume restore pg -snapshot=" + id);
+        run(0, "apply -target=volume.pg -replace=volume.pg -auto-approve");
+        assertThat(run(0, "volume snapshots pg")).contains(id);
+        assertThat(run(1, "volume restore pg")).contains("has no good snapshot", "volume snapshots pg");
+        assertThat(run(0, "volume restore pg -auto-approve -snapshot=" + id))
+                .contains("taken of volume db of topology");
+        run(0, "apply -auto-approve");
+        assertThat(data("b", "pg")).contains("rows");
+    }
+
+    @Test
+    void another_topologys_snapshots_count_only_for_a_volume_of_their_name() throws IOException {
         writeTopology(HOSTS);
         run(0, "apply -erase-volumes -auto-approve");
         writeTopology(BACKED_UP);
-        run(0, "plan -refresh=false -out=unaware.plan");
         writeSnapshots(snapshot(1, "former", "db"), snapshot(2, "former", "cache"));
 
-        String plan = run(0, "plan");
-        ExpectedWarnings.assertRaised(VolumeWarnings.SNAPSHOTS_OF_OTHER_NAME, plan);
-        assertThat(plan).contains("snapshots of volume db of topology \"former\"", "-snapshot=00000001");
-        String applied = run(0, "apply unaware.plan");
-        ExpectedWarnings.assertRaised(ProgressWarnings.BACKUP_PROBLEM, applied);
-        assertThat(applied).contains("warning: Volume db starts empty", "-snapshot=00000001");
+        assertThat(run(8, "plan")).contains("snapshots of volume db of topology \"former\"", "-snapshot=00000001");
+        run(0, "apply -auto-approve -accept=snapshots-of-other-name");
         assertThat(run(0, "volume snapshots db")).contains("00000001", "former").doesNotContain("cache");
-        assertThat(run(1, "volume restore db")).contains("has no good snapshot", "volume snapshots db");
-        assertThat(run(1, "volume restore db -snapshot=00000001")).contains("taken of volume db of topology");
     }
 
     private static String snapshot(int day, String topology, String volume) {

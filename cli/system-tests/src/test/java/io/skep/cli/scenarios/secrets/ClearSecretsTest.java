@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sensitive values that the state holds in clear work like plain ones, and stay out of the output. */
 class ClearSecretsTest {
 
+    private static final String CONSENT = "-accept=sensitive-value-in-clear";
     private static final String HOST = """
             variable "name" { sensitive = true }
             host "edge" {
@@ -48,7 +49,8 @@ class ClearSecretsTest {
                 HOST + "command \"c\" { check = [\"true\"]  run = [\"true\"]  environment = { EDGE = var.name } }\n";
         fleet.edit("variable \"name\" { sensitive = true }\n# here", blocks);
 
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+        fleet.runExpecting(8, "apply", "-auto-approve");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve", CONSENT))
                 .contains("Sensitive value stored in clear")
                 .doesNotContain("canary");
         fleet.runSuccessfully("plan", "-detailed-exitcode");
@@ -114,7 +116,7 @@ class ClearSecretsTest {
         Fleet fleet = new Fleet(directory, "variable \"all\" { sensitive = true }\n# here");
         fleet.edit("# here", "stack \"s\" { compose = \"compose.yaml\"  environment = var.all }");
 
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve") + fleet.runSuccessfully("show"))
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve", CONSENT) + fleet.runSuccessfully("show"))
                 .contains("\"environment.PORT\" is sensitive")
                 .doesNotContain("environment.PASSWORD", "47113", "hunter2");
 

@@ -105,7 +105,9 @@ class MountedFilesTest extends FleetFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_saved_plan_deploys_the_file_as_it_was_planned(boolean isDeleted) throws IOException {
+    void an_encrypted_plan_deploys_the_file_as_it_was_planned(boolean isDeleted) throws IOException {
+        write("passphrase", "not-a-secret-passphrase");
+        edit("name = \"shop\" }", "\nname = \"shop\"\nstate {\nencryption { passphrase_file = \"passphrase\" }\n}\n}");
         apply();
         write("conf/app.conf", EDITED);
         succeed("plan", "-out=next.plan");
@@ -118,6 +120,26 @@ class MountedFilesTest extends FleetFixture {
 
         assertThat(deployedFiles()).contains(EDITED);
         assertThat(succeed("state", "pull")).doesNotContain(PASSWORD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\uFEFFe\u0301\r\n", "\0"})
+    void a_plan_without_a_key_lacks_the_file_and_reads_it_again(String prefix) throws IOException {
+        String content = prefix + EDITED;
+        write("conf/app.conf", content);
+        succeed("plan", "-out=next.plan");
+        assertThat(Files.readString(directory.resolve("next.plan")))
+                .doesNotContain(PASSWORD, Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.UTF_8)));
+
+        Files.delete(directory.resolve("conf/app.conf"));
+        succeed("show", "next.plan");
+        assertThat(unwrappedOutput(1, "apply", "next.plan")).contains("Cannot read conf/app.conf");
+        write("conf/app.conf", "a later edit\n");
+        assertThat(unwrappedOutput(5, "apply", "next.plan")).contains("conf/app.conf changed after the plan");
+        write("conf/app.conf", content);
+        succeed("apply", "next.plan");
+
+        assertThat(deployedFiles()).containsExactly(content);
     }
 
     @Test
@@ -178,7 +200,7 @@ class MountedFilesTest extends FleetFixture {
 
         assertThat(planViews()).allSatisfy(view -> assertThat(view).doesNotContain(PASSWORD));
         assertThat(succeed("show", "-json", "next.plan")).doesNotContain(PASSWORD);
-        assertThat(unwrappedOutput(0, "apply", "next.plan")).contains("Rotate");
+        assertThat(unwrappedOutput(0, "apply", "next.plan")).contains("change any password");
 
         assertThat(swarm().objects("configs") + " " + swarm().objects("services"))
                 .isEqualTo(before);

@@ -38,7 +38,8 @@ class SharedSecretsTest extends FleetFixture {
         assertThat(output(0, "plan")).doesNotContain(WARNING);
         Files.writeString(directory.resolve("pw.txt"), "second-password");
 
-        assertThat(output(6, "apply", "-auto-approve"))
+        assertThat(output(8, "apply", "-auto-approve")).contains(WARNING);
+        assertThat(output(6, "apply", "-auto-approve", "-accept=secret-or-config-in-use"))
                 .contains(WARNING, "handmade", "waiting, because")
                 .doesNotContain("attempt 1 of");
         String plan = output(0, "plan");

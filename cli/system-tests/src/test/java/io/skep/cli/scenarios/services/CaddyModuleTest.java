@@ -84,6 +84,29 @@ class CaddyModuleTest {
     }
 
     @Test
+    void only_a_caddyfile_with_address_ranges_makes_the_loaders_exclude_the_gateway() throws IOException {
+        assertThat(fleet.runSuccessfully("show")).doesNotContain("without_gateway");
+
+        fleet.edit("8080", "8080, directives = \"@far not remote_ip private_ranges\\nabort @far\"");
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("without_gateway", "Update service caddy-reload")
+                .doesNotContain("service.proxy", "Warning");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+    }
+
+    @Test
+    void a_range_may_be_unknown_until_apply() throws IOException {
+        fleet.edit("module \"caddy\"", "host \"office\" {\ndriver \"simulated\" {}\n}\nmodule \"caddy\"");
+        fleet.edit("8080", "8080, directives = \"@far not remote_ip private_ranges ${host.office.address}\"");
+
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        assertThat(fleet.runSuccessfully("show")).contains("without_gateway");
+        fleet.runSuccessfully("plan", "-detailed-exitcode");
+    }
+
+    @Test
     void a_sites_transport_joins_the_modules_and_only_some_settings_list_the_tasks() throws IOException {
         fleet.edit("8080", "8080, proxy = \"transport http {\\nread_timeout 1m\\n}\"");
         assertThat(appliedCaddyfile())

@@ -116,7 +116,7 @@ class CaddySitesTest {
     void a_network_that_is_named_like_a_top_level_domain_is_a_hazard_only_with_such_a_service() throws IOException {
         fleet.edit(SHOP, "service.app");
         writeApp("app", "prod");
-        assertRaised(ServiceWarnings.UPSTREAM_NAME_PUBLIC, fleet.runSuccessfully("plan"));
+        assertRaised(ServiceWarnings.UPSTREAM_NAME_PUBLIC, fleet.runExpecting(8, "plan"));
 
         fleet.edit("service.app", "service.api");
         writeApp("api", "prod");
@@ -179,7 +179,7 @@ class CaddySitesTest {
         fleet.edit("driver \"simulated\" {}", "driver \"simulated\" {}\nfirewall {\nallow { ports = [\"80\"] }\n}");
         String output = fleet.runSuccessfully("plan");
         assertRaised(ServiceWarnings.PUBLIC_PORT_CLOSED, output);
-        assertThat(output).contains("the firewall of host.m closes port 443").doesNotContain("published-port-closed");
+        assertThat(output).contains("the firewall of host.m closes port 443");
 
         fleet.edit("[\"80\"]", "[\"80\", \"443\"]");
         assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
@@ -205,9 +205,9 @@ class CaddySitesTest {
     }
 
     @Test
-    void a_port_that_another_host_opens_counts_if_the_cloud_has_one_firewall_for_all() throws IOException {
+    void a_port_that_another_host_opens_does_not_count() throws IOException {
         fleet.edit("= host.m", "= host.edge[0]");
-        Path edge = Files.writeString(directory.resolve("edge.hcl"), """
+        Files.writeString(directory.resolve("edge.hcl"), """
             host "edge" {
               count = 2
               driver "openstack" {
@@ -220,13 +220,6 @@ class CaddySitesTest {
               swarm { role = "worker" }
             }
             """);
-        assertThat(fleet.runSuccessfully("validate")).doesNotContain("public-port-closed");
-
-        Files.writeString(
-                edge,
-                Files.readString(edge)
-                        .replace("openstack", "hetzner")
-                        .replace("memory     = \"2g\"", "location = \"fsn1\""));
         assertThat(fleet.runSuccessfully("validate")).contains("public-port-closed");
     }
 }

@@ -63,7 +63,7 @@ class FailedRolloutTest {
                 directory,
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  " + settings + " }");
         fleet.edit("web:1", "web:2");
-        assertThat(fleet.runSuccessfully("plan").contains("has no capacity for a new task"))
+        assertThat(fleet.runExpecting(warns ? 8 : 0, "plan").contains("has no capacity for a new task"))
                 .isEqualTo(warns);
     }
 
@@ -73,7 +73,7 @@ class FailedRolloutTest {
                 directory,
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
         fleet.edit("web:1", "web:2");
-        RunResult blocked = fleet.run("apply", "-auto-approve");
+        RunResult blocked = fleet.run("apply", "-auto-approve", "-accept=start-first-blocked");
         assertThat(blocked.exit()).isEqualTo(11);
         assertThat(blocked.err()).contains("\"stop-first\"");
         ExpectedWarnings.assertRaised(ServiceWarnings.START_FIRST_BLOCKED, fleet.runSuccessfully("plan"));
@@ -94,7 +94,7 @@ class FailedRolloutTest {
                 directory,
                 "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
         fleet.edit("web:1", "web:2");
-        assertThat(fleet.runExpecting(11, "apply", "-auto-approve"))
+        assertThat(fleet.runExpecting(11, "apply", "-auto-approve", "-accept=start-first-blocked"))
                 .containsPattern("serves web:1\\S* with 3 of 3 tasks.* rollback web");
 
         fleet.edit("web:2", "web:1");
@@ -151,10 +151,15 @@ class FailedRolloutTest {
     void scaling_with_a_waiting_task_restarts_nothing_and_says_how_to_replace_it() throws IOException {
         Fleet fleet = new Fleet(directory, "service \"web\" { image = \"web:1\"  replicas = 3  max_per_node = 1 }");
         fleet.edit("replicas = 3", "replicas = 4");
-        assertThat(fleet.run("apply", "-auto-approve").exit()).isEqualTo(11);
+        fleet.runExpecting(8, "apply", "-auto-approve");
+        assertThat(fleet.run("apply", "-auto-approve", "-accept=no-suitable-node")
+                        .exit())
+                .isEqualTo(11);
 
         fleet.edit("replicas = 4", "replicas = 5");
-        assertThat(fleet.run("apply", "-auto-approve").err()).containsIgnoringWhitespaces("restart -service=web");
+        assertThat(fleet.run("apply", "-auto-approve", "-accept=no-suitable-node")
+                        .err())
+                .containsIgnoringWhitespaces("restart -service=web");
         assertThat(forcedUpdates(fleet)).isZero();
     }
 
@@ -170,7 +175,7 @@ class FailedRolloutTest {
                 }
                 """);
         fleet.edit("web:1", "web:2");
-        fleet.runExpecting(11, "apply", "-auto-approve");
+        fleet.runExpecting(11, "apply", "-auto-approve", "-accept=start-first-blocked");
         fleet.edit("start-first", "stop-first");
         fleet.runSuccessfully("apply", "-auto-approve");
         assertThat(forcedUpdates(fleet)).isEqualTo(3);

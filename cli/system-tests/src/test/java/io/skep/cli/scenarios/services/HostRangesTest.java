@@ -58,12 +58,12 @@ class HostRangesTest extends FleetFixture {
     }
 
     @Test
-    void the_plan_warns_of_a_new_node_whose_owner_has_turned_iptables_off() throws IOException {
+    void the_plan_refuses_a_new_node_whose_owner_has_turned_iptables_off() throws IOException {
         world.write("w", "/etc/docker/daemon.json", "{\"iptables\": false}");
         assertThat(succeed("plan")).doesNotContain("iptables");
         addNodes();
 
-        ExpectedWarnings.assertRaised(EngineWarnings.IPTABLES_OFF_ON_NODE, succeed("plan"));
+        ExpectedWarnings.assertRaised(EngineWarnings.IPTABLES_OFF_ON_NODE, output(8, "plan"));
 
         edit(
                 "engine {}\n  swarm { role = \"worker\"",

@@ -7,16 +7,17 @@ import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a port which a Compose file keeps to loopback is not published without consent. */
+/** Tests that a port which a Compose file keeps to one address is not published without consent. */
 class LoopbackPortsTest {
     private static final String CONSENT = "accept_warnings = { port-on-all-addresses = \"A firewall closes it.\" }";
-    private static final String REFUSAL = "Private port would become public";
+    private static final String REFUSAL = "See the hazard port-on-all-addresses. Nothing was changed.";
     private static final String HAZARD = StackWarnings.PORT_ON_ALL_ADDRESSES.label();
     private static final String PRIVATE = "'127.0.0.1:5432:5432'";
 
@@ -36,8 +37,7 @@ class LoopbackPortsTest {
         writeService("db:1", port);
 
         assertThat(fleet.runExpecting(8, "apply", "-auto-approve"))
-                .contains(REFUSAL, "compose.yaml", "remove the entry", "accept_warnings")
-                .doesNotContain(HAZARD);
+                .contains(REFUSAL, "compose.yaml", "remove the entry", "accept_warnings", HAZARD);
 
         fleet.edit("stack \"shop\" {", "stack \"shop\" { " + CONSENT);
         assertThat(fleet.runSuccessfully("apply", "-auto-approve")).doesNotContain("Warning:");
@@ -84,11 +84,52 @@ class LoopbackPortsTest {
     }
 
     @Test
-    void a_port_for_another_address_is_only_a_hazard() throws IOException {
+    void every_spelling_of_an_address_is_refused_until_the_entry_is_removed() throws IOException {
         Fleet fleet = deploy("", "");
-        writeService("db:1", "'10.0.0.5:5432:5432'");
+        for (String port : List.of(
+                "'10.0.0.5:5432:5432'",
+                "'203.0.113.5:5000-5009:5432'",
+                "'::1:5432:5432'",
+                "'[fd00::5]::5432/tcp'",
+                "'[::ffff:10.0.0.5]:5432:5432'",
+                "'${BIND:-10.0.0.5}:5432:5432'",
+                "'5432:5432', '10.0.0.5:5432:5432'",
+                "{ target: 5432, host_ip: 10.0.0.5 }",
+                "{ target: 5432, published: '5000-5009', host_ip: 'fd00::5', protocol: UDP }")) {
+            writeService("db:1", port);
+            assertThat(fleet.runExpecting(8, "plan")).as(port).contains(REFUSAL);
+        }
+        writeService("db:2", "");
+        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
+    }
 
-        assertThat(fleet.runSuccessfully("plan")).contains(HAZARD);
+    @Test
+    void a_networks_default_address_counts_as_the_ports() throws IOException {
+        Fleet fleet = deploy("", "");
+        Files.writeString(directory.resolve("compose.yaml"), """
+                services: { db: { image: 'db:1', networks: [back], ports: ['5432:5432'] } }
+                networks: { back: { driver_opts: { com.docker.network.bridge.host_binding_ipv4: 127.0.0.1 } } }
+                """);
+
+        assertThat(fleet.runExpecting(8, "plan")).contains(REFUSAL);
+    }
+
+    @Test
+    void a_port_that_the_firewalls_close_is_not_opened_by_a_new_node_or_a_removed_firewall() throws IOException {
+        Fleet fleet = deploy("", "");
+        fleet.edit("engine {", "firewall {}\nengine {");
+        writeService("db:1", PRIVATE);
+        fleet.runSuccessfully("apply", "-auto-approve");
+        String host = "host \"more\" {\ndriver \"simulated\" {}\nengine {}\nswarm { role = \"worker\" }\n%s\n}";
+
+        Files.writeString(directory.resolve("more.hcl"), host.formatted(""));
+        assertThat(fleet.runExpecting(8, "plan")).contains(REFUSAL);
+        Files.writeString(directory.resolve("more.hcl"), host.formatted("firewall {}"));
+        fleet.runSuccessfully("plan");
+
+        fleet.edit("firewall {}", "");
+        assertThat(fleet.runExpecting(8, "plan")).contains(REFUSAL);
+        fleet.runSuccessfully("plan", "-destroy");
     }
 
     @ParameterizedTest

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MistakenReleasesTest {
     private static final String ROLLBACK = "update { failure_action = \"rollback\" }";
     private static final String SENSITIVE = "sensitive = [\"PASS\"]";
-    private static final String DATA = "volumes: ['data:/var/lib/postgresql/data']";
 
     @TempDir
     private Path directory;
@@ -34,23 +33,23 @@ class MistakenReleasesTest {
         "POSTGRES_PASSWORD, /var/lib/postgresql/data, false",
         "TZ, data:/var/lib/postgresql/data, false"
     })
-    void a_plan_warns_of_a_variable_that_an_existing_database_ignores(String name, String mount, boolean warns)
+    void a_plan_refuses_a_variable_that_an_existing_database_ignores(String name, String mount, boolean refuses)
             throws IOException {
         Files.writeString(directory.resolve(".env"), "PASS=tiger-lily\n");
         Fleet fleet = deploy(
                 SENSITIVE, "image: 'db:1', environment: { " + name + ": '${PASS}' }, volumes: ['" + mount + "']");
         Files.writeString(directory.resolve(".env"), "PASS=tiger-rose\n");
 
-        String plan = fleet.runSuccessfully("plan");
+        String plan = fleet.runExpecting(refuses ? 8 : 0, "plan");
 
         assertThat(plan).doesNotContain("tiger");
         assertThat(plan.contains(ServiceWarnings.FIRST_START_VARIABLE.id()))
                 .as(plan)
-                .isEqualTo(warns);
+                .isEqualTo(refuses);
     }
 
     @Test
-    void a_plan_warns_of_a_new_secret_behind_a_password_file() throws IOException {
+    void a_plan_refuses_a_new_secret_behind_a_password_file() throws IOException {
         Files.writeString(directory.resolve("password"), "tiger-lily");
         Fleet fleet = new Fleet(directory, """
                 secret "password" { value = sensitive(file("password")) }
@@ -63,20 +62,75 @@ class MistakenReleasesTest {
                 """);
         Files.writeString(directory.resolve("password"), "tiger-rose");
 
-        String plan = fleet.runSuccessfully("plan");
+        String plan = fleet.runExpecting(8, "plan");
 
         ExpectedWarnings.assertRaised(ServiceWarnings.FIRST_START_VARIABLE, plan);
         assertThat(plan).containsIgnoringWhitespaces("ALTER ROLE");
     }
 
     @Test
-    void a_plan_warns_of_a_new_major_version_of_postgres_only() throws IOException {
-        Fleet fleet = deploy("", "image: 'postgres:16.1', " + DATA);
+    void a_password_can_move_into_a_stacks_secret() throws IOException {
+        String database = "image: 'db:1', volumes: ['data:/var/lib/postgresql/data'], ";
+        Fleet fleet = deploy("", database + "environment: { POSTGRES_PASSWORD: tiger-lily }");
+        write(database + "secrets: [pw], environment: { POSTGRES_PASSWORD_FILE: /run/secrets/pw }");
+        Path compose = directory.resolve("compose.yaml");
+        Files.writeString(compose, Files.readString(compose) + "\nsecrets: { pw: { file: pw.txt } }\n");
 
-        write("image: 'postgres:16.2-alpine', " + DATA);
-        assertThat(fleet.runSuccessfully("plan")).doesNotContain(ServiceWarnings.POSTGRES_MAJOR_VERSION.id());
-        write("image: 'postgres:17', " + DATA);
-        ExpectedWarnings.assertRaised(ServiceWarnings.POSTGRES_MAJOR_VERSION, fleet.runSuccessfully("plan"));
+        Files.writeString(directory.resolve("pw.txt"), "tiger-lily\n");
+        fleet.runSuccessfully("plan");
+        Files.writeString(directory.resolve("pw.txt"), "tiger-rose\n");
+        fleet.runExpecting(8, "plan");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/var/lib/postgresql/data, /var/lib/postgresql/data/pgdata, 8",
+        "/var/lib/postgresql/data, /var/lib/postgresql/data/, 0",
+        "/var/lib/postgresql, /var/lib/postgresql/18/docker, 0",
+        "/var/lib/postgresql, /var/lib/postgresql/pgdata, 8"
+    })
+    void a_plan_refuses_another_directory_for_a_databases_files(String target, String pgData, int exitCode)
+            throws IOException {
+        String database = "image: 'db:1', volumes: ['data:" + target + "']";
+        Fleet fleet = deploy("", database);
+        write(database + ", environment: { PGDATA: " + pgData + " }");
+
+        assertThat(fleet.runExpecting(exitCode, "plan").contains("changes PGDATA"))
+                .isEqualTo(exitCode == 8);
+    }
+
+    @Test
+    void a_plan_refuses_a_new_append_only_file() throws IOException {
+        String redis = "image: 'redis:7', volumes: ['data:/data']";
+        Fleet fleet = deploy("", redis);
+        write(redis + ", command: 'redis-server --appendonly yes'");
+
+        assertThat(fleet.runExpecting(8, "plan")).contains("CONFIG SET appendonly yes");
+
+        fleet.runSuccessfully("apply", "-auto-approve", "-accept=data-not-mounted");
+        write(redis + ", command: 'redis-server --appendonly yes --maxmemory 1gb'");
+        fleet.runSuccessfully("plan");
+    }
+
+    @Test
+    void a_plan_refuses_a_second_server_on_a_databases_files() throws IOException {
+        String server = """
+                service "%s" {
+                  image = "%s"
+                  mount { source = "data"  target = "/var/lib/postgresql/data" }
+                }
+                """;
+        Fleet fleet = new Fleet(directory, server.formatted("db", "postgres:16"));
+        Path copy = directory.resolve("copy.hcl");
+        Files.writeString(copy, server.formatted("copy", "wal-g:3"));
+        fleet.runSuccessfully("plan");
+        Files.writeString(copy, server.formatted("copy", "postgres:16"));
+
+        assertThat(fleet.runExpecting(8, "plan")).contains("on the same files at once");
+
+        fleet.runSuccessfully("apply", "-auto-approve", "-accept=replicas-share-volume");
+        Files.writeString(copy, server.formatted("copy", "postgres:16.1"));
+        fleet.runSuccessfully("plan");
     }
 
     @Test

@@ -137,9 +137,10 @@ class NetworksTest extends CommandFixture {
                 "pool {\n subnet = \"10.9.0.0/24\"\n }\n pool {\n subnet = \"10.9.1.0/24\"\n }",
                 "mtu = 1400\n options = { x = \"y\" }\n ipam_driver = \"default\""
             })
-    void settings_that_a_swarm_drops_get_a_warning_and_no_replacement(String settings) throws IOException {
+    void settings_that_a_swarm_drops_refuse_a_new_network_and_replace_none(String settings) throws IOException {
         writeSettings("driver = \"bridge\"\n" + settings);
-        expect(0, "apply", "-auto-approve");
+        assertThat(output(8, "apply", "-auto-approve")).contains("config_network");
+        expect(0, "apply", "-auto-approve", "-accept=network-settings-ignored");
 
         RunResult plan = expect(0, "plan");
 

@@ -196,19 +196,24 @@ class RollbackTest extends FleetFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRES_PASSWORD: \"${TOKEN}\"", "POSTGRES_PASSWORD_FILE: /run/secrets/token"})
-    void an_earlier_password_of_a_database_is_a_hazard(String variable) throws IOException {
+    void a_database_and_its_clients_keep_their_new_password(String variable) throws IOException {
         editCompose(
                 "[\"data:/data\"]",
                 "[\"data:/var/lib/postgresql/data\"]\n    secrets: [token]\n    environment: { " + variable + " }");
         skep = skep.with(Map.of("TOKEN", "first-token-value"));
-        apply();
+        succeed("apply", "-auto-approve", "-accept=data-not-mounted");
         skep = skep.with(Map.of("TOKEN", "second-token-value"));
         write("token.txt", "second-token-value");
-        apply();
+        editCompose("worker:1", "worker:2");
+        succeed("apply", "-auto-approve", "-accept=first-start-variable-changed");
+        List<String> rotated = service("worker").template().contentIds();
 
-        assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve", "-strict"))
-                .contains("first-start-variable-changed", "its earlier POSTGRES_PASSWORD")
+        assertThat(rollBack())
+                .contains("shop_db stays as it is, because PostgreSQL would ignore its earlier POSTGRES_PASSWORD")
                 .doesNotContain("token-value");
+
+        assertThat(images("worker")).containsExactly("worker:1");
+        assertThat(service("worker").template().contentIds().equals(rotated)).isEqualTo(variable.contains("_FILE"));
     }
 
     @Test
@@ -299,14 +304,20 @@ class RollbackTest extends FleetFixture {
     }
 
     @Test
-    void an_older_image_on_a_volume_is_a_hazard_and_can_be_excluded() throws IOException {
+    void a_service_with_a_volume_goes_back_without_a_hazard() throws IOException {
+        editCompose("db:1", "db:2");
+        apply();
+
+        succeed("rollback", "shop", "-auto-approve", "-strict");
+
+        assertThat(images("db")).containsExactly("db:1");
+    }
+
+    @Test
+    void a_service_with_a_volume_can_be_excluded() throws IOException {
         editCompose("db:1", "db:2");
         editCompose("worker:1", "worker:2");
         apply();
-
-        RunResult strict = skep.run("rollback", "shop", "-auto-approve", "-strict");
-        assertThat(strict.exit()).isNotZero();
-        ExpectedWarnings.assertRaised(ServiceWarnings.OLDER_IMAGE_ON_VOLUME, strict.out() + strict.err());
 
         succeed("rollback", "shop", "-auto-approve", "-strict", "-exclude=db");
         assertThat(images("db", "worker")).containsExactly("db:2", "worker:1");

@@ -32,7 +32,7 @@ class ServiceMistakesTest extends CommandFixture {
             image = "web: 1"                                    | 1 | is not a valid image name
             image = "web:"                                      | 1 | is not a valid image name
             image = "web"  constraints = ["node.role = worker"] | 1 | must contain == or !=
-            image = "web"  networks = ["frnt"]                  | 0 | Did you mean "front"?
+            image = "web"  networks = ["frnt"]                  | 8 | Did you mean "front"?
             """)
     void reports_a_mistake_with_its_location(String body, int expectedExitCode, String expectedMessage)
             throws IOException {
@@ -111,12 +111,12 @@ class ServiceMistakesTest extends CommandFixture {
                 }
                 service "db" {
                   image = "db:1"
-                  mount { source = "data"  target = "/data" }
+                  mount { source = "data"  target = "/data"  read_only = true }
                 }
                 service "tied" {
                   image       = "db:1"
                   constraints = ["node.hostname==alpha"]
-                  mount { source = "data"  target = "/data" }
+                  mount { source = "data"  target = "/data"  read_only = true }
                 }
                 """;
         assertThat(run(0, topology, "apply", "-auto-approve")).doesNotContain("left behind");

@@ -37,7 +37,8 @@ class ServiceWithoutNodeTest extends FleetFixture {
             throws IOException {
         writeTopology(TOPOLOGY.formatted(mode, constraint));
 
-        assertThat(unwrappedOutput(0, "plan")).contains("no-suitable-node", "can run nowhere: " + cause);
+        assertThat(unwrappedOutput(mode.equals("global") ? 0 : 8, "plan"))
+                .contains("no-suitable-node", "can run nowhere: " + cause);
         assertThat(output(0, "validate")).doesNotContain("Warning");
     }
 
@@ -45,7 +46,7 @@ class ServiceWithoutNodeTest extends FleetFixture {
     void the_plan_gives_the_missing_label() throws IOException {
         writeTopology(TOPOLOGY.formatted("replicated", "node.labels.shop-ports==true"));
 
-        assertThat(unwrappedOutput(0, "plan")).contains("labels = { shop-ports = \"true\" }");
+        assertThat(unwrappedOutput(8, "plan")).contains("labels = { shop-ports = \"true\" }");
     }
 
     @Test

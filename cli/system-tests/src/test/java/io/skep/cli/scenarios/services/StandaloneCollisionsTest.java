@@ -9,6 +9,7 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
+import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ class StandaloneCollisionsTest extends FleetFixture {
     void runContainerOnWorker() throws IOException {
         writeTopology(HOSTS);
         succeed("apply", "-auto-approve");
+        world.write("w", SimulatedVolumes.dataFile("data"), "rows");
         FakeContainers containers = world.engine("w").containers();
         containers.runExternally("old-db", EngineJson.object().put("Image", "db:1"));
         containers.updateExternally("old-db", container -> {
@@ -70,6 +72,11 @@ class StandaloneCollisionsTest extends FleetFixture {
         return output(0, "plan");
     }
 
+    private String refusedPlan(String blocks) throws IOException {
+        writeTopology(HOSTS + blocks);
+        return output(8, "plan");
+    }
+
     @Test
     void the_anonymous_volume_of_a_compose_container_is_named_until_its_successor_mounts_it() throws IOException {
         String volume = "ab".repeat(32);
@@ -85,7 +92,8 @@ class StandaloneCollisionsTest extends FleetFixture {
         String stack = "stack \"%s\" {\ncompose = \"compose.yaml\"\nanonymous_volumes = { %s }\n}\n";
         String entry = "\"db:/data\" = \"" + volume + "\"";
 
-        String plan = plan(stack.formatted("shop", ""));
+        writeTopology(HOSTS + stack.formatted("shop", ""));
+        String plan = output(8, "plan");
 
         ExpectedWarnings.assertRaised(StackWarnings.VOLUME_LEFT_BEHIND, plan);
         assertThat(plan).contains(entry, "host = host.w");
@@ -94,8 +102,37 @@ class StandaloneCollisionsTest extends FleetFixture {
     }
 
     @Test
+    void no_advice_removes_a_container_before_its_anonymous_volume_is_taken_over() throws Exception {
+        String volume = "ab".repeat(32);
+        world.engine("w").containers().updateExternally("old-db", container -> {
+            container
+                    .withObject("/Config/Labels")
+                    .put("com.docker.compose.project", "shop")
+                    .put("com.docker.compose.service", "db");
+            container.withArray("Mounts").addObject().put("Name", volume).put("Destination", "/files");
+        });
+        new EngineApi("w", world.engine("w"))
+                .post(
+                        ApiPath.to("/networks/create"),
+                        EngineJson.object().put("Name", "shop_default").put("ConfigOnly", true));
+        Files.writeString(directory.resolve("compose.yaml"), """
+                services: { db: { image: 'db:1', volumes: ['data:/data'], ports: ['8080:80'] } }
+                volumes: { data: { name: data } }
+                """);
+        String stack = "stack \"shop\" {\ncompose = \"compose.yaml\"\nanonymous_volumes = { %s }\n}\n";
+
+        writeTopology(HOSTS + stack.formatted(""));
+        assertThat(unwrappedOutput(8, "apply", "-auto-approve"))
+                .contains(DATA, PORT, StackWarnings.LOCAL_NETWORK_NAME.id(), "docker stop")
+                .doesNotContain("compose down", "docker rm");
+
+        writeTopology(HOSTS + stack.formatted("\"db:/files\" = \"" + volume + "\""));
+        assertThat(unwrappedOutput(8, "plan")).contains("compose down");
+    }
+
+    @Test
     void its_volume_and_its_port_are_named_until_it_is_gone() throws IOException {
-        String plan = plan(SERVICE);
+        String plan = refusedPlan(SERVICE);
         ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_SHARES_DATA, plan);
         ExpectedWarnings.assertRaised(StackWarnings.CONTAINER_USES_PORT, plan);
         assertThat(plan).containsIgnoringWhitespaces("container old-db on w");
@@ -106,14 +143,29 @@ class StandaloneCollisionsTest extends FleetFixture {
     }
 
     @Test
+    void a_stopped_container_shares_the_data_if_it_restarts_with_the_engine() throws IOException {
+        FakeContainers containers = world.engine("w").containers();
+        containers.updateExternally("old-db", container -> {
+            container.withObject("/State").put("Running", false);
+            container.withObject("/HostConfig/RestartPolicy").put("Name", "always");
+        });
+        assertThat(refusedPlan(SERVICE)).contains(DATA).containsIgnoringWhitespaces("restarts with the engine");
+
+        containers.updateExternally(
+                "old-db",
+                container -> container.withObject("/HostConfig/RestartPolicy").put("Name", "no"));
+        assertThat(plan(SERVICE)).doesNotContain(DATA);
+    }
+
+    @Test
     void a_declared_volume_is_named_too() throws IOException {
-        assertThat(plan(SERVICE + "volume \"data\" { host = host.w }")).contains(DATA);
+        assertThat(refusedPlan(SERVICE + "volume \"data\" { host = host.w }")).contains(DATA);
     }
 
     @Test
     void a_reader_or_a_service_on_other_nodes_collides_only_on_the_routing_mesh() throws IOException {
-        assertThat(plan(SERVICE.replace("false", "true"))).contains(PORT).doesNotContain(DATA);
-        assertThat(plan(SERVICE.replace("replicas = 1", "constraints = [\"node.role==manager\"]")))
+        assertThat(refusedPlan(SERVICE.replace("false", "true"))).contains(PORT).doesNotContain(DATA);
+        assertThat(refusedPlan(SERVICE.replace("replicas = 1", "constraints = [\"node.role==manager\"]")))
                 .contains(PORT)
                 .doesNotContain(DATA);
     }
@@ -123,8 +175,8 @@ class StandaloneCollisionsTest extends FleetFixture {
         assertThat(plan(SERVICE.replace("replicas = 1", "replicas = 0"))).doesNotContain(DATA, PORT);
         succeed("apply", "-auto-approve");
 
-        assertThat(plan(SERVICE)).contains(DATA, PORT);
-        succeed("apply", "-auto-approve");
+        assertThat(refusedPlan(SERVICE)).contains(DATA, PORT);
+        succeed("apply", "-auto-approve", "-accept=container-shares-data", "-accept=container-uses-port");
 
         assertThat(plan(SERVICE.replace("db:1", "db:2"))).doesNotContain(DATA, PORT);
     }
@@ -173,8 +225,9 @@ class StandaloneCollisionsTest extends FleetFixture {
     void a_program_is_only_warned_of_if_a_task_may_still_start() throws IOException {
         listen("0.0.0.0", "nginx");
 
-        ExpectedWarnings.assertRaised(StackWarnings.PROGRAM_USES_PORT, plan(PROXY.replace("\"host\"", "\"ingress\"")));
-        assertThat(plan(PROXY.replace("\"node.role==worker\"", ""))).contains(PROGRAM);
+        ExpectedWarnings.assertRaised(
+                StackWarnings.PROGRAM_USES_PORT, refusedPlan(PROXY.replace("\"host\"", "\"ingress\"")));
+        assertThat(refusedPlan(PROXY.replace("\"node.role==worker\"", ""))).contains(PROGRAM);
         assertThat(plan(PROXY + STOPPED_UNIT.formatted("web"))).contains(PROGRAM);
     }
 

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
-import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.firewall.SimulatedFirewall;
-import io.skep.provision.warning.SettingWarnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -216,7 +214,7 @@ class FirewallTest extends FleetFixture {
     }
 
     @Test
-    void warns_about_a_published_port_that_no_rule_opens() throws IOException {
+    void a_published_port_that_no_rule_opens_stays_closed_without_a_warning() throws IOException {
         write("web.hcl", """
                 service "web" {
                   image = "web:1"
@@ -231,11 +229,7 @@ class FirewallTest extends FleetFixture {
                 }
                 """);
 
-        String closedOutput = unwrappedOutput(0, "plan");
-        ExpectedWarnings.assertRaised(SettingWarnings.PUBLISHED_PORT_CLOSED, closedOutput);
-        assertThat(closedOutput)
-                .contains("publishes \"8050/tcp\", which no firewall opens", "Only a port that is meant to be public")
-                .doesNotContain("Add allow");
+        assertThat(unwrappedOutput(0, "plan")).doesNotContain("Warning");
     }
 
     @Test

@@ -71,20 +71,21 @@ class HostSettingsTest {
     }
 
     @Test
-    void the_plan_shows_the_diff_against_an_earlier_file_which_a_removal_restores() throws IOException {
+    void the_plan_hides_an_earlier_file_which_a_removal_restores() throws IOException {
         Fleet fleet = new Fleet(directory, "# here");
         fleet.world.write("m", "/etc/motd", "earlier\n");
         fleet.world.write("m", "/etc/issue", "other\n");
         fleet.edit("# here", MOTD);
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
-                .contains("file.motd[\"m\"] will be updated in place", "- earlier + hello");
+                .contains("file.motd[\"m\"] will be updated in place", "(sensitive value) ->");
 
         fleet.world.write("w-0", "/etc/motd", "edited\n");
         assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
-                .contains("changed outside of skep", "- edited + hello");
+                .contains("changed outside of skep", "(sensitive value) ->");
 
         fleet.edit("/etc/motd", "/etc/issue");
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains("content_at_new_path", "- other + hello");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("content_at_new_path", "(sensitive value) ->");
         assertThat(fleet.world.file("m", "/etc/motd")).contains("earlier\n");
         assertThat(fleet.world.file("w-0", "/etc/motd")).isEmpty();
     }
@@ -263,7 +264,7 @@ class HostSettingsTest {
                 }
                 """);
         assertThat(fleet.runSuccessfully("plan", "-replace=host.w[0]")).doesNotContain("the bind mount");
-        assertThat(fleet.runSuccessfully("plan", "-replace=host.storage"))
+        assertThat(fleet.runSuccessfully("plan", "-replace=host.storage", "-accept=local-data-lost"))
                 .containsSubsequence("cannot be undone", "/media/photos", "storage");
 
         fleet.edit("count = 2", "count = 1");

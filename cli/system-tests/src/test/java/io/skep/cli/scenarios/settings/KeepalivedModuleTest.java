@@ -69,13 +69,15 @@ class KeepalivedModuleTest extends FleetFixture {
     }
 
     @Test
-    void a_plan_that_replaces_several_hosts_says_that_a_firewall_comes_late() throws IOException {
+    void a_plan_in_which_a_firewall_comes_late_is_refused() throws IOException {
         writeModule(PAIR, ADDRESS);
         apply();
 
         ExpectedWarnings.assertRaised(
                 SettingWarnings.FIREWALL_AFTER_JOIN,
-                unwrappedOutput(0, "plan", "-replace=host.p[\"a\"]", "-replace=host.p[\"b\"]"));
+                unwrappedOutput(8, "plan", "-replace=host.p[\"a\"]", "-replace=host.p[\"b\"]"));
+        apply("-replace=host.p[\"a\"]");
+        apply("-replace=host.p[\"b\"]");
     }
 
     @Test

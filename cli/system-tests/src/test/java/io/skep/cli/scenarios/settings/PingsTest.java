@@ -131,8 +131,8 @@ class PingsTest extends FleetFixture {
             /check?create=1/fail                           | has /fail in its query
             /same                                          | is the one for success
             """)
-    void a_failure_url_that_reports_success_is_a_hazard(String ending, String reason) throws IOException {
-        String output = planWithFailureUrls(ending);
+    void a_failure_url_that_reports_success_is_refused(String ending, String reason) throws IOException {
+        String output = planWithFailureUrls(8, ending);
 
         assertRaised(SettingWarnings.PING_HIDES_FAILURE, output);
         assertThat(output)
@@ -146,10 +146,20 @@ class PingsTest extends FleetFixture {
     @ParameterizedTest
     @ValueSource(strings = {"/api/push/a?status=down", "/api/push/a?status=up&status=down", "/check/fail?create=1"})
     void a_failure_url_that_reports_failure_gets_no_warning(String ending) throws IOException {
-        assertThat(planWithFailureUrls(ending)).doesNotContain(SettingWarnings.PING_HIDES_FAILURE.id());
+        assertThat(planWithFailureUrls(0, ending)).doesNotContain(SettingWarnings.PING_HIDES_FAILURE.id());
     }
 
-    private String planWithFailureUrls(String ending) throws IOException {
+    @Test
+    void a_failure_url_that_is_deployed_already_blocks_no_release() throws IOException {
+        planWithFailureUrls(8, "/same");
+        unwrappedOutput(0, "apply", "-var=url=" + url, "-auto-approve", "-accept=ping-hides-failure");
+        Path compose = directory.resolve("compose.yaml");
+        Files.writeString(compose, Files.readString(compose).replace("tool:1", "tool:2"));
+
+        assertThat(run(0, "plan", "-full")).contains("tool:2");
+    }
+
+    private String planWithFailureUrls(int exitCode, String ending) throws IOException {
         writeTopology(TOPOLOGY.replaceAll(
                 "ping \\{.*",
                 Matcher.quoteReplacement(
@@ -157,7 +167,7 @@ class PingsTest extends FleetFixture {
         Path compose = directory.resolve("compose.yaml");
         Files.writeString(
                 compose, Files.readString(compose).replace("/job-shop_mail", "/same\", failure: \"${URL}" + ending));
-        return run(0, "plan", "-full");
+        return run(exitCode, "plan", "-full");
     }
 
     private void applyAndCompare() {

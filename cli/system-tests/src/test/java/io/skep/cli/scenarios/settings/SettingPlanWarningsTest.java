@@ -78,13 +78,16 @@ class SettingPlanWarningsTest {
     }
 
     @Test
-    void ignored_content_is_reported_until_the_state_records_it() throws IOException {
+    void a_plain_apply_records_that_content_is_ignored() throws IOException {
         Fleet fleet = new Fleet(directory, "file \"motd\" { path = \"/etc/motd\"  content = \"hello\" }\n");
         fleet.edit("\"hello\"", "\"hello\"  lifecycle { ignore_changes = [content] }");
-        assertRaised(SettingWarnings.IGNORED_CONTENT_UNRECORDED, fleet.runSuccessfully("plan"));
 
-        fleet.runSuccessfully("apply", "-refresh-only", "-auto-approve");
-        assertThat(fleet.runSuccessfully("plan")).doesNotContain("Warning");
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve"))
+                .contains("update the state")
+                .doesNotContain("Warning");
+
+        assertThat(fleet.runSuccessfully("plan")).contains("No changes");
+        assertThat(fleet.runSuccessfully("state", "pull")).contains("\"ignored\"");
     }
 
     @Test

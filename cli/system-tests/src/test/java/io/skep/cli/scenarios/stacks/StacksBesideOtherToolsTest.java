@@ -225,13 +225,13 @@ class StacksBesideOtherToolsTest {
         apply();
         fleet.edit("name = \"one\"", "name = \"two\"");
 
-        String output = fleet.runSuccessfully("apply", "-auto-approve");
+        String output = fleet.runSuccessfully("apply", "-auto-approve", "-accept=stack-volumes-renamed");
         ExpectedWarnings.assertRaised(StackWarnings.STACK_VOLUMES_RENAMED, output);
         assertThat(output)
                 .contains(
-                        "2 to add, 0 to change, 2 to destroy",
+                        "3 to add, 0 to change, 3 to destroy",
                         "Docker cannot rename a stack",
-                        "stays in one_data",
+                        "one_data",
                         "set name = \"one\"");
         assertThat(service("two_web")
                         .at("/Spec/Labels/com.docker.stack.namespace")

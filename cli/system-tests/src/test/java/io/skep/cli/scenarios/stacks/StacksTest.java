@@ -49,7 +49,7 @@ class StacksTest extends CommandFixture {
     @Test
     void the_stack_block_accepts_the_warnings_of_its_compose_file() throws IOException {
         write("compose.yaml", "services: { db: { image: db, ports: ['10.0.0.5:5432:5432'], user: $SKEP_TEST_UNSET } }");
-        assertThat(unwrappedOutput(0, "plan"))
+        assertThat(unwrappedOutput(8, "plan"))
                 .contains(StackWarnings.PORT_ON_ALL_ADDRESSES.label(), StackWarnings.VARIABLE_NOT_SET.label());
 
         writeTopology(HOSTS + """
@@ -268,7 +268,8 @@ class StacksTest extends CommandFixture {
                 "compose.yaml",
                 "services: { web: { image: nginx, secrets: [x] } }\nsecrets: { x: { external: true } }\n");
 
-        RunResult applied = skep.run("apply", "-auto-approve");
+        assertThat(skep.run("apply", "-auto-approve").exit()).isEqualTo(8);
+        RunResult applied = skep.run("apply", "-auto-approve", "-accept=secret-or-config-missing");
 
         assertThat(applied.exit()).isNotZero();
         assertThat(applied.out() + applied.err()).contains("The swarm has no secret for secret.x");

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FakeFleetCli.Result;
 import io.skep.cli.scenarios.harness.FakeFleetFixture;
-import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.plans.warning.TopologyWarnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -196,11 +194,10 @@ class EncryptionTest extends FakeFleetFixture {
     }
 
     @Test
-    void warns_if_enforced_is_not_a_bool() {
+    void enforced_must_be_a_bool() {
         cli.write("main.hcl", "skep {\n state {\n encryption { enforced = \"yes\" }\n }\n}\nthing \"a\" {}\n");
 
-        Result result = cli.expect(0, "plan");
-        ExpectedWarnings.assertRaised(TopologyWarnings.ENCRYPTION_NOT_ENFORCED, result.out() + result.err());
-        assertThat(result.out() + result.err()).containsOnlyOnce("Encryption is not enforced.");
+        Result result = cli.expect(1, "plan");
+        assertThat(result.out() + result.err()).contains("\"enforced\" must be true or false.");
     }
 }

@@ -74,7 +74,9 @@ class StatusScreenTest extends FleetFixture {
                 "compose.yaml",
                 COMPOSE.replace(
                         "shop:1.4", "shop:1.5\n    deploy: { resources: { reservations: { memory: 75000M } } }"));
-        assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
+        assertThat(skep.run("apply", "-auto-approve", "-accept=no-suitable-node")
+                        .exit())
+                .isNotZero();
 
         String screen = onTerminal("status");
 

@@ -207,6 +207,16 @@ class WayOutTest extends FleetFixture {
     }
 
     @Test
+    void the_only_servers_volumes_without_backups_are_said_to_start_empty() throws Exception {
+        write("hosts.hcl", HOST.formatted("b", ""));
+        write("app.hcl", "volume \"files\" { host = host.b }\n");
+        run(0, "apply", "-auto-approve");
+        takeDown("b");
+
+        assertThat(run(1, "status")).contains("Volume files has no backups, and will start empty.");
+    }
+
+    @Test
     void pinned_services_get_an_edit_whichever_way_they_name_the_host() throws Exception {
         write("cache/main.hcl", "variable \"on\" {}\nservice \"cache\" {\n image = \"cache:1\"\n host = var.on\n}\n");
         apply("""

@@ -99,7 +99,10 @@ class JumpVmsTest extends ProviderVmsFixture {
                 .address();
         edit(JUMP, "jump { address = fake_vm.gate.ip }");
         apply();
-        ExpectedWarnings.assertRaised(HostWarnings.JUMP_HOST_LOST, succeed("plan", "-replace=fake_vm.gate"));
+        ExpectedWarnings.assertRaised(
+                HostWarnings.JUMP_HOST_LOST,
+                run("plan", "-replace=fake_vm.gate").out());
+        assertThat(run("plan", "-replace=fake_vm.gate").exit()).isEqualTo(8);
 
         edit("jump { address = fake_vm.gate.ip }", "jump { address = \"" + address + "\" }");
         edit("name = \"shop\"", "\nname = \"shop\"\nterraform_files = true\n");

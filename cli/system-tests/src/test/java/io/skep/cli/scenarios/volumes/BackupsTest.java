@@ -6,7 +6,6 @@ import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.provision.timer.BackupType;
-import io.skep.provision.warning.SettingWarnings;
 import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
@@ -234,9 +233,9 @@ class BackupsTest extends FleetFixture {
         ExpectedWarnings.assertRaised(VolumeWarnings.NEW_VOLUME_RESTORED, restoring);
         assertThat(restoring).contains("is new, but its repository has snapshots", "restores snapshot 00000000");
 
-        ExpectedWarnings.assertRaised(VolumeWarnings.REPOSITORY_NOT_CHECKED, run(0, "plan -exclude=backup.db"));
+        ExpectedWarnings.assertRaised(VolumeWarnings.REPOSITORY_NOT_CHECKED, run(8, "plan -exclude=backup.db"));
         repositoryHas("b", "db:incomplete");
-        assertThat(run(0, "plan")).contains("None of them is good");
+        assertThat(run(8, "plan")).contains("None of them is good", "-target=volume.db -replace=volume.db");
 
         repositoryHas("b", "db");
         ExpectedWarnings.assertRaised(
@@ -245,15 +244,43 @@ class BackupsTest extends FleetFixture {
     }
 
     @Test
-    void the_script_of_an_earlier_release_is_a_warning_until_the_timer_is_replaced() {
+    void any_apply_replaces_the_script_of_an_earlier_release_and_needs_no_repository_for_that() {
         world.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
-        String outdatedOutput = run(0, "plan -detailed-exitcode");
-        ExpectedWarnings.assertRaised(SettingWarnings.BACKUP_SCRIPT_OUTDATED, outdatedOutput);
-        assertThat(outdatedOutput).contains("Backup script is outdated", "-replace=backup.db");
         assertThat(run(0, "status")).contains("script of volume db is outdated").doesNotContain("changed outside");
 
-        assertThat(run(0, "apply -replace=backup.db -auto-approve")).doesNotContain("outdated", "volume.db must");
+        assertThat(run(0, "apply -auto-approve"))
+                .contains("\"outdated\" -> \"active\"", "0 to add, 1 to change, 0 to destroy")
+                .doesNotContain("Open the backup repository");
+
         assertThat(run(0, "plan -detailed-exitcode")).doesNotContain("outdated");
+    }
+
+    @Test
+    void a_command_without_its_service_is_refused_when_it_is_new_and_blocks_no_later_release() throws IOException {
+        String topology = TOPOLOGY.replace("backup {", "backup {\n command = [\"dump\"]\n service = \"gp\"") + """
+                service "pg" {
+                  image   = "tool:1"
+                  command = ["one"]
+                  mount { source = volume.db.name  target = "/data" }
+                }
+                """;
+        writeTopology(topology);
+        ExpectedWarnings.assertRaised(VolumeWarnings.BACKUP_SERVICE_UNKNOWN, run(8, "apply -auto-approve"));
+        run(0, "apply -auto-approve -accept=backup-service-unknown");
+        world.write("b", "/etc/skep/timers/volume-db.backup", EARLIER_SCRIPT);
+
+        apply(topology.replace("one", "two"));
+    }
+
+    @Test
+    void a_snapshot_of_an_earlier_release_is_marked_and_a_torn_one_is_not_restored() {
+        world.write("b", BackupType.SIMULATED_SNAPSHOTS, """
+                [{"id":"00000001","time":"2020-01-01T00:00:00Z","tags":["db"],"paths":["/var/lib/docker/volumes/db/_data"]},
+                 {"id":"00000002","time":"2020-01-02T00:00:00Z","tags":["db:torn"]}]""");
+
+        assertThat(run(0, "volume snapshots db")).contains("good (may be torn)", "scheduled torn");
+        assertThat(run(1, "volume restore db"))
+                .contains("from snapshot 00000001", "an earlier release of skep took it", "00Z, may be torn.");
     }
 
     @Test
@@ -291,6 +318,22 @@ class BackupsTest extends FleetFixture {
         String output = apply(TOPOLOGY.replace("\"files\" {", backup) + service);
         ExpectedWarnings.assertRaised(VolumeWarnings.SEPARATE_BACKUPS, output);
         assertThat(output).contains("backup.db, backup.files");
+    }
+
+    @Test
+    void a_backup_of_postgres_without_its_log_is_refused() throws IOException {
+        String service = """
+                service "pg" {
+                  image = "postgres:17"
+                  env   = { PGDATA = "/data/files", POSTGRES_INITDB_WALDIR = "/wal/log" }
+                  mount { source = volume.db.name  target = "/data" }
+                  mount { source = volume.files.name  target = "/wal" }
+                }
+                """;
+        writeTopology(TOPOLOGY + service);
+
+        ExpectedWarnings.assertRaised(VolumeWarnings.BACKUP_WITHOUT_LOG, run(8, "apply -auto-approve"));
+        assertThat(apply(TOPOLOGY + service.replace("/wal/log", "/data/log"))).doesNotContain("backup-without-log");
     }
 
     @Test

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BindSourcesTest {
     private static final String WARNING = "Bind sources may be missing";
 
+    /** A single task would be tied to one node. */
+    private static final String SPREAD = "replicas = 2\n";
+
     @TempDir
     private Path directory;
 
@@ -56,7 +59,10 @@ class BindSourcesTest {
     void names_the_sources_that_the_possible_nodes_lack() throws IOException {
         fleet.world.write("w-0", "/srv/media/film", "");
         declare(service(
-                "constraints = [\"node.role==worker\"]", "/srv//media/", "/etc/app.conf", "/var/run/docker.sock"));
+                SPREAD + "constraints = [\"node.role==worker\"]",
+                "/srv//media/",
+                "/etc/app.conf",
+                "/var/run/docker.sock"));
 
         assertThat(fleet.runSuccessfully("plan"))
                 .contains(
@@ -72,7 +78,7 @@ class BindSourcesTest {
     void a_new_or_replaced_node_has_only_the_paths_of_linux_and_the_engine() throws IOException {
         List.of("m", "w-0", "w-1").forEach(host -> fleet.world.write(host, "/srv/media/", ""));
         declare(service(
-                "", "/", "/proc", "/etc/localtime", "/var/lib/docker/volumes", "/run/docker.sock", "/srv/media"));
+                SPREAD, "/", "/proc", "/etc/localtime", "/var/lib/docker/volumes", "/run/docker.sock", "/srv/media"));
         assertThat(fleet.runSuccessfully("plan")).doesNotContain(WARNING);
         fleet.edit("count = 2", "count = 3");
 
@@ -85,7 +91,7 @@ class BindSourcesTest {
     void thirteen_sources_on_twenty_nodes_take_one_line_each() throws IOException {
         fleet.edit("count = 2", "count = 22");
         declare(service(
-                "constraints = [\"node.hostname!=m\", \"node.hostname!=w-0\", \"node.hostname!=w-1\"]",
+                SPREAD + "constraints = [\"node.hostname!=m\", \"node.hostname!=w-0\", \"node.hostname!=w-1\"]",
                 IntStream.range(0, 13).mapToObj(index -> "/srv/" + index).toArray(String[]::new)));
 
         String plan = fleet.runSuccessfully("plan");
@@ -102,7 +108,7 @@ class BindSourcesTest {
     @Test
     void checks_the_device_of_a_volume_that_binds_a_directory() throws IOException {
         Files.writeString(directory.resolve("compose.yaml"), """
-                services: { db: { image: db, volumes: ["data:/data"] } }
+                services: { db: { image: db, deploy: { replicas: 2 }, volumes: ["data:/data"] } }
                 volumes: { data: { driver_opts: { type: none, o: bind, device: /srv/db } } }
                 """);
         declare("stack \"shop\" { compose = \"compose.yaml\" }");
@@ -123,14 +129,14 @@ class BindSourcesTest {
 
     @Test
     void costs_one_command_for_each_node_and_none_without_bind_mounts() throws IOException {
-        int none = callsOfPlan(service(""));
-        int one = callsOfPlan(readOnly(service("", "/a")));
+        int none = callsOfPlan(service(SPREAD));
+        int one = callsOfPlan(readOnly(service(SPREAD, "/a")));
 
-        assertThat(callsOfPlan(readOnly(service("", "/a", "/b", "/c")))).isEqualTo(one);
+        assertThat(callsOfPlan(readOnly(service(SPREAD, "/a", "/b", "/c")))).isEqualTo(one);
         // A simulated host counts the connection and the command.
         assertThat(one - none).isEqualTo(2 * 3);
-        // For a mount that the service can write to, each node's containers are listed too.
-        assertThat(callsOfPlan(service("", "/a", "/b", "/c")) - one).isEqualTo(3 * 3);
+        // For a mount that the service can write to, each node's containers and volumes are listed too.
+        assertThat(callsOfPlan(service(SPREAD, "/a", "/b", "/c")) - one).isEqualTo(2 * 3 * 3);
     }
 
     private static String readOnly(String service) {
@@ -191,7 +197,7 @@ class BindSourcesTest {
 
     @Test
     void a_file_makes_way_for_a_directory_at_its_path() throws IOException {
-        declare("file \"a\" { path = \"/srv/app\"  content = \"a\" }\n" + service("", "/srv/app"));
+        declare("file \"a\" { path = \"/srv/app\"  content = \"a\" }\n" + service("replicas = 3", "/srv/app"));
         fleet.runSuccessfully("apply", "-auto-approve");
         declare("directory \"a\" { path = \"/srv/app/data\" }\n" + service("replicas = 2", "/srv/app"));
 
@@ -219,7 +225,7 @@ class BindSourcesTest {
     @Test
     void the_hinted_blocks_end_the_warning() throws IOException {
         fleet.world.write("w-0", "/srv/it's $HOME/", "");
-        String web = service("", "/srv/it's $HOME", "/etc/app.conf");
+        String web = service(SPREAD, "/srv/it's $HOME", "/etc/app.conf");
         declare(web);
         String hints = Pattern.compile("`((file|directory) .*)`")
                 .matcher(fleet.run("plan").err() + fleet.run("plan").out())

@@ -73,8 +73,9 @@ class DeclaredVolumesTest extends FleetFixture {
 
     @Test
     void a_service_with_other_local_data_stays_down_while_its_volume_waits_elsewhere() throws IOException {
-        String topology =
-                TOPOLOGY.replace("  mount {", "  mount { source = \"cache\"  target = \"/cache\" }\n  mount {");
+        String topology = TOPOLOGY.replace(
+                "  mount {",
+                "  disposable_volumes = [\"cache\"]\n  mount { source = \"cache\"  target = \"/cache\" }\n  mount {");
         create(topology);
 
         String output = run(0, topology, "apply", "-auto-approve", "-replace=host.m[\"alpha\"]");
@@ -108,7 +109,11 @@ class DeclaredVolumesTest extends FleetFixture {
 
     @Test
     void an_existing_volume_is_declared_where_it_is_without_a_restart() throws IOException {
-        run(0, TOPOLOGY.replace(VOLUME, ""), "apply", "-auto-approve");
+        run(
+                0,
+                TOPOLOGY.replace(VOLUME, "").replace("  mount {", "  disposable_volumes = [\"db\"]\n  mount {"),
+                "apply",
+                "-auto-approve");
         JsonNode task = runningTasks().getFirst();
         String holder = hostOf(task);
         String other = holder.equals("alpha") ? "bravo" : "alpha";
@@ -228,9 +233,11 @@ class DeclaredVolumesTest extends FleetFixture {
         create(TOPOLOGY);
         String unused = TOPOLOGY.substring(0, TOPOLOGY.indexOf("service "));
 
-        assertThat(run(REFUSED, TOPOLOGY.replace(VOLUME, ""), "plan")).contains("Volume is still in use");
-        assertThat(run(REFUSED, TOPOLOGY.replace("volume \"db\" {", "volume \"data\" { name = \"db\" "), "plan"))
-                .contains("moved { from = volume.db to = volume.data }");
+        assertThat(run(
+                        REFUSED,
+                        TOPOLOGY.replace(VOLUME, "").replace("target = ", "read_only = true\ntarget = "),
+                        "plan"))
+                .contains("Volume is still in use");
         assertThat(run(0, unused, "apply", "-auto-approve", "-erase-volumes"))
                 .contains("cannot be undone: volume db on alpha (it has NO BACKUP)");
 
@@ -259,7 +266,8 @@ class DeclaredVolumesTest extends FleetFixture {
                 "apply",
                 "-auto-approve");
         ExpectedWarnings.assertRaised(VolumeWarnings.VOLUME_FORGOTTEN, output);
-        assertThat(output).contains("nothing keeps the services that mount it there");
+        assertThat(output).contains("skep no longer moves or protects it");
+        run(0, TOPOLOGY.replace(VOLUME, ""), "plan", "-detailed-exitcode");
         assertThat(run(0, ON_BRAVO, "apply", "-auto-approve"))
                 .contains("alpha -> bravo")
                 .doesNotContain("left behind");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verifies that every operation that separates a service from its data in a local volume warns first. */
+/** Verifies that every operation that separates a service with several tasks from its data in a local volume warns or refuses. */
 @Tag("long")
 class LocalVolumeWarningsTest extends FleetFixture {
 
@@ -41,21 +41,22 @@ class LocalVolumeWarningsTest extends FleetFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            constraints = ["node.role==worker"]          | 27.5      | 28.5      | Local volume data may be left behind
-            constraints = ["node.labels.slot==s0"]       | 27.5      | 28.5      |
-            mode = "global"                              | 27.5      | 28.5      |
-            constraints = ["node.hostname==w-0"]         | debian-12 | debian-13 | A volume's data may be lost
-            mode = "global"                              | debian-12 | debian-13 | A volume's data may be lost
-            constraints = ["node.role==manager"]         | debian-12 | debian-13 |
-            constraints = ["node.role==worker"]          | count = 2 | count = 1 | A volume's data may be lost
-            constraints = ["node.hostname==w-0"]         | count = 2 | count = 1 |
+            replicas = 4                                           | 27.5      | 28.5      | 0 | Local volume data may be left behind
+            replicas = 2  constraints = ["node.labels.slot==s0"]   | 27.5      | 28.5      | 0 |
+            mode = "global"                                        | 27.5      | 28.5      | 0 |
+            replicas = 2  constraints = ["node.hostname==w-0"]     | debian-12 | debian-13 | 8 | A volume's data may be lost
+            mode = "global"                                        | debian-12 | debian-13 | 8 | A volume's data may be lost
+            replicas = 2  constraints = ["node.role==manager"]     | debian-12 | debian-13 | 0 |
+            replicas = 2  constraints = ["node.role==worker"]      | count = 2 | count = 1 | 8 | A volume's data may be lost
+            mode = "global"                                        | count = 2 | count = 1 | 0 | A volume's data may be lost
+            replicas = 2  constraints = ["node.hostname==w-0"]     | count = 2 | count = 1 | 0 |
             """)
-    void a_plan_warns_exactly_when_data_is_at_stake(String placement, String before, String after, String warning)
-            throws IOException {
-        String topology = applyTopology(placement, "");
+    void a_plan_warns_exactly_when_data_is_at_stake(
+            String placement, String before, String after, int exitCode, String warning) throws IOException {
+        String topology = applyTopology(placement.replace("  ", "\n"), "");
         writeTopology(topology.replace(before, after));
 
-        String plan = output(0, "plan");
+        String plan = output(exitCode, "plan");
 
         if (warning == null) {
             assertThat(plan).doesNotContain("books");
@@ -67,7 +68,7 @@ class LocalVolumeWarningsTest extends FleetFixture {
     @ParameterizedTest
     @CsvSource({"engine.labels.disk==ssd, true", "engine.labels.disk==tape, false", "node.platform.os==linux, true"})
     void constraints_on_the_engine_and_the_platform_count_too(String constraint, boolean warns) throws IOException {
-        String topology = TOPOLOGY.formatted("constraints = [\"" + constraint + "\"]", "");
+        String topology = TOPOLOGY.formatted("replicas = 2\nconstraints = [\"" + constraint + "\"]", "");
         writeTopology(topology);
         assertThat(skep.run("apply", "-auto-approve").exit()).isEqualTo(warns ? 0 : 11);
         writeTopology(topology.replace("27.5", "28.5"));
@@ -80,7 +81,7 @@ class LocalVolumeWarningsTest extends FleetFixture {
     void the_block_of_a_service_accepts_the_loss_of_its_data() throws IOException {
         String topology = applyTopology(ON_BOTH_WORKERS, "").replace("count = 2", "count = 1");
         writeTopology(topology);
-        ExpectedWarnings.assertRaised(ServiceWarnings.LOCAL_DATA_LOST, output(0, "plan"));
+        ExpectedWarnings.assertRaised(ServiceWarnings.LOCAL_DATA_LOST, output(8, "plan"));
 
         edit("replicas = 4", "replicas = 4\naccept_warnings = { local-data-lost = \"It is a cache.\" }");
         assertThat(output(0, "plan")).doesNotContain(ServiceWarnings.LOCAL_DATA_LOST.label());
@@ -88,10 +89,10 @@ class LocalVolumeWarningsTest extends FleetFixture {
 
     @Test
     void a_plan_warns_of_a_volume_that_is_no_longer_mounted() throws IOException {
-        applyTopology("constraints = [\"node.hostname==w-0\"]", "");
+        applyTopology("replicas = 2\nconstraints = [\"node.hostname==w-0\"]", "");
         edit("\"books\"", "\"films\"");
 
-        ExpectedWarnings.assertRaised(ServiceWarnings.MOUNT_REMOVED, output(0, "plan"));
+        ExpectedWarnings.assertRaised(ServiceWarnings.MOUNT_REMOVED, output(0, "plan", "-accept=volume-renamed"));
     }
 
     @ParameterizedTest

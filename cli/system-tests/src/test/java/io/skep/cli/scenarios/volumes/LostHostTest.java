@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.provision.timer.BackupType;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.volume.copy.SimulatedVolumes;
 import io.skep.swarm.warning.VolumeWarnings;
@@ -338,6 +339,65 @@ class LostHostTest extends FleetFixture {
         edit("load = [", DUMP + "\n service = \"other\"\n load = [");
         loseBravoAndChooseCharlie();
         assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("Dump cannot be loaded");
+    }
+
+    @Test
+    void a_repository_that_cannot_be_read_refuses_the_plan_before_the_host_is_given_up() throws IOException {
+        edit("s3.invalid/db", "s3.invalid/bd");
+        List.of("alpha", "charlie").forEach(host -> world.write(host, BackupType.SIMULATED_SNAPSHOTS, "no list"));
+        loseBravoAndChooseCharlie();
+
+        assertThat(unwrappedOutput(REFUSED, "apply", "-auto-approve", "-lost=bravo"))
+                .contains("finds no snapshot of it", "apply -lost=bravo -replace=volume.db")
+                .doesNotContain("This plan restores");
+        assertThat(availabilities()).containsOnly("active");
+
+        edit("s3.invalid/bd", "s3.invalid/db");
+        succeed("apply", "-auto-approve", "-lost=bravo");
+        assertRestoredOn("charlie", "saved");
+    }
+
+    @Test
+    void a_repository_in_a_directory_of_the_lost_host_restores_nothing() throws IOException {
+        useDirectoryOn("alpha");
+        loseBravoAndChooseCharlie();
+
+        assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("Volume is lost");
+
+        world.write("charlie", BackupType.SIMULATED_SNAPSHOTS, "no list");
+        assertThat(unwrappedOutput(REFUSED, "plan", "-lost=bravo")).contains("put that on charlie");
+        world.write("charlie", BackupType.SIMULATED_SNAPSHOTS, "[]");
+        succeed("apply", "-auto-approve", "-lost=bravo", "-replace=volume.db");
+    }
+
+    @Test
+    void a_repository_in_a_directory_keeps_its_host_until_the_moved_volume_is_backed_up() throws IOException {
+        useDirectoryOn("bravo");
+        ExpectedWarnings.assertRaised(
+                VolumeWarnings.SNAPSHOTS_LEAVE_WITH_HOST, unwrappedOutput(REFUSED, "plan", "-replace=host.bravo"));
+        assertThat(unwrappedOutput(0, "plan", "-destroy")).doesNotContain("snapshots-leave-with-host");
+        edit("host = host.bravo", "host = host.charlie");
+        edit(HOST.formatted("bravo"), HOST.formatted("delta"));
+        ExpectedWarnings.assertRaised(VolumeWarnings.SNAPSHOTS_LEAVE_WITH_HOST, unwrappedOutput(REFUSED, "plan"));
+
+        edit(HOST.formatted("delta"), HOST.formatted("bravo"));
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve"))
+                .contains("snapshots-left-behind", "Back up volume db on charlie: done");
+
+        edit(HOST.formatted("bravo"), HOST.formatted("delta"));
+        succeed("plan");
+    }
+
+    /** Makes the repository a directory, which has a good snapshot on one host only. */
+    private void useDirectoryOn(String host) throws IOException {
+        edit("s3:https://s3.invalid/db", "/srv/repository");
+        succeed("apply", "-auto-approve");
+        String topology = world.file("bravo", "/var/lib/skep/timers/volume-db.backup/environment")
+                .orElseThrow()
+                .replaceAll("(?s).*SKEP_TOPOLOGY='([^']*)'.*", "$1");
+        world.write(host, BackupType.SIMULATED_SNAPSHOTS, """
+                [{"id": "00000001", "time": "2020-01-01T00:00:00Z", "hostname": "%s", "tags": ["db"], "paths": ["/_data"]}]
+                """.formatted(topology));
     }
 
     private List<String> rulesOf(String host) {

@@ -164,7 +164,9 @@ class ReturnedHostsTest extends FleetFixture {
         succeed("apply", "-auto-approve");
         edit("\"a\", \"b\", \"c\"", "\"a\", \"c\"");
 
-        String plan = unwrappedOutput(0, "plan");
+        unwrappedOutput(0, "plan", "-erase-volumes");
+        unwrappedOutput(0, "plan", "-destroy");
+        String plan = unwrappedOutput(8, "plan");
         ExpectedWarnings.assertRaised(VolumeWarnings.STRANDED_COPY_LEAVES, plan);
         assertThat(plan).contains("skep volume erase " + copy);
 

@@ -117,7 +117,7 @@ class VolumeMountsTest extends FleetFixture {
         assertThat(hostsOfMounts()).containsExactly("alpha");
         world.write("alpha", DATA, "rows");
 
-        String plan = run(0, topology, "plan");
+        String plan = run(8, topology, "plan");
         ExpectedWarnings.assertRaised(VolumeWarnings.DATA_OUTSIDE_VOLUME, plan);
         assertThat(plan)
                 .contains(
@@ -136,7 +136,8 @@ class VolumeMountsTest extends FleetFixture {
     @ValueSource(strings = {"update", "rollback"})
     void starting_first_on_a_writable_volume_is_a_risk_to_its_data(String block) throws IOException {
         String topology = VOLUME + service("db", block + " { order = \"start-first\" }\n" + MOUNT);
-        assertThat(run(0, topology, "apply", "-auto-approve")).contains("has the " + block + " order \"start-first\"");
+        assertThat(run(0, topology, "apply", "-auto-approve", "-accept=start-first-on-volume"))
+                .contains("has the " + block + " order \"start-first\"");
         String updated = topology.replace(":17", ":17.2");
 
         String plan = run(0, updated, "plan");
@@ -157,7 +158,7 @@ class VolumeMountsTest extends FleetFixture {
 
         ExpectedWarnings.assertRaised(
                 VolumeWarnings.CONSTRAINT_IGNORED,
-                run(0, VOLUME + "network \"late\" {}\n" + service("db", ignoring + late), "plan"));
+                run(8, VOLUME + "network \"late\" {}\n" + service("db", ignoring + late), "plan"));
     }
 
     @Test
@@ -166,7 +167,8 @@ class VolumeMountsTest extends FleetFixture {
         assertThat(run(0, topology, "apply", "-auto-approve")).doesNotContain("share a volume");
 
         ExpectedWarnings.assertRaised(
-                VolumeWarnings.SHARED_BY_REPLICAS, run(0, topology.replace("= 1", "= 2"), "apply", "-auto-approve"));
+                VolumeWarnings.SHARED_BY_REPLICAS,
+                run(0, topology.replace("= 1", "= 2"), "apply", "-auto-approve", "-accept=replicas-share-volume"));
         assertThat(run(0, topology.replace("= 1", "= 3"), "plan")).doesNotContain("share a volume");
     }
 
@@ -190,20 +192,25 @@ class VolumeMountsTest extends FleetFixture {
                 }
                 """;
         String password = "-var=hidden=correct horse";
-        String unused = run(0, topology, "plan", password);
+        String unused = run(8, topology, "plan", password);
         ExpectedWarnings.assertRaised(VolumeWarnings.BACKUP_OF_UNUSED_VOLUME, unused);
         assertThat(unused).contains("name = \"shop_db\"");
 
         String named = topology.replace("  backup", "  name = \"shop_db\"\n  backup");
-        assertThat(run(0, named, "plan", password))
+        assertThat(run(8, named, "plan", password))
                 .contains("Old and new task share a volume")
                 .doesNotContain("No service mounts", "does not name its service");
 
         String shared = named + service("a-job", "mode = \"replicated-job\"\n" + MOUNT);
-        String ambiguous = run(0, shared, "plan", password);
+        String ambiguous = run(8, shared, "plan", password);
         ExpectedWarnings.assertRaised(VolumeWarnings.BACKUP_SERVICE_NOT_SET, ambiguous);
         assertThat(ambiguous).contains("several services mount the volume: a-job");
-        assertThat(run(0, shared.replace("command =", "service = \"shop_db\"  command ="), "plan", password))
+        assertThat(run(
+                        0,
+                        shared.replace("command =", "service = \"shop_db\"  command ="),
+                        "plan",
+                        password,
+                        "-accept=start-first-on-volume"))
                 .doesNotContain("Backup does not", "Backup names");
     }
 

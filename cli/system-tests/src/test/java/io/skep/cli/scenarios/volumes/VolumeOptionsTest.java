@@ -53,8 +53,8 @@ class VolumeOptionsTest extends FleetFixture {
     }
 
     @Test
-    void new_options_get_a_warning_until_the_volume_has_a_new_name() throws IOException {
-        String plan = plan(0, EDITED);
+    void new_options_are_refused_until_the_volume_has_a_new_name() throws IOException {
+        String plan = plan(8, EDITED);
         ExpectedWarnings.assertRaised(VolumeWarnings.OPTIONS_IGNORED, plan);
         assertThat(plan).containsIgnoringWhitespaces("other options on w.");
         assertThat(plan(0, EDITED.replace("\"media\"", "\"media2\""))).doesNotContain(SUMMARY);
@@ -67,8 +67,8 @@ class VolumeOptionsTest extends FleetFixture {
 
     @Test
     void removed_options_and_a_new_service_get_it_too() throws IOException {
-        assertThat(plan(0, TOPOLOGY.replace(OPTIONS, ""))).contains(SUMMARY);
-        assertThat(plan(0, EDITED.replace("\"web\"", "\"site\""))).contains(SUMMARY);
+        assertThat(plan(8, TOPOLOGY.replace(OPTIONS, ""))).contains(SUMMARY);
+        assertThat(plan(8, EDITED.replace("\"web\"", "\"site\""))).contains(SUMMARY);
         assertThat(plan(0, TOPOLOGY.replace("\"web\"", "\"site\""))).doesNotContain(SUMMARY);
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.CommandFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +48,17 @@ class VolumesTest extends CommandFixture {
         writeTopology(TOPOLOGY.replace("\"csi\"", "\"csi\"\navailability = \"drain\""));
         assertThat(skep.run("plan").out()).contains("WILL BE DOWN: db (while its cluster volume is drained)");
         assertThat(skep.run("destroy", "-auto-approve").out()).containsSubsequence("service.db:", "volume.data:");
+    }
+
+    @Test
+    void an_edit_that_replaces_the_volume_must_be_asked_for() throws IOException {
+        writeTopology(TOPOLOGY);
+        succeed("apply", "-auto-approve");
+        writeTopology(TOPOLOGY.replace("10g", "20g"));
+
+        ExpectedWarnings.assertRaised(VolumeWarnings.VOLUME_REPLACED, output(8, "apply", "-auto-approve"));
+
+        succeed("apply", "-auto-approve", "-replace=volume.data");
+        assertNoChanges();
     }
 }

@@ -80,7 +80,7 @@ public final class AcceptanceReader {
             }
         });
         return new Acceptance(
-                acceptance.id(), acceptance.reason(), acceptance.location(), acceptance.blocks(), resources);
+                acceptance.id(), acceptance.reason(), acceptance.locationOrNull(), acceptance.blocks(), resources);
     }
 
     private Optional<String> literal(Expression expression) {

@@ -18,7 +18,6 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
-import io.skep.plans.warning.TopologyWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,18 +129,16 @@ public final class StateBlockReader {
         return new Encryption(readKey(block), fallbacks, enforced);
     }
 
-    /**
-     * Reads {@code enforced}. A value that is not a boolean is only a warning, because earlier
-     * releases accepted one and those topologies must keep loading.
-     */
     private Optional<Boolean> readEnforced(AttributeSyntax attribute) {
         Optional<Value> value = evaluate(attribute)
                 .map(OpaqueValues::reveal)
                 .filter(candidate -> !(candidate instanceof Nothing || candidate instanceof Value.Later));
         Optional<Boolean> enforced = value.flatMap(Conversions::toBool).map(Bool::truth);
         if (value.isPresent() && enforced.isEmpty()) {
-            evaluation.report(TopologyWarnings.ENCRYPTION_NOT_ENFORCED.at(
-                    attribute.expression().range(), "\"enforced\" must be true or false. Encryption is not enforced."));
+            evaluation.report(Diagnostic.error(
+                    "Invalid value",
+                    "\"enforced\" must be true or false.",
+                    attribute.expression().range()));
         }
         return enforced;
     }

@@ -27,7 +27,6 @@ import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.warning.TopologyWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -216,17 +215,11 @@ final class DirectivesReader {
                 reportInvalid("\"destroy\" must be true or false.", lifecycle);
             }
         }
-        if (block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty()
-                && block.header().isInTerraformFile()) {
-            evaluation.report(TopologyWarnings.REMOVED_WITHOUT_LIFECYCLE
-                    .at(
-                            block.header(),
-                            "skep destroys what this block names, as Terraform does. OpenTofu would only forget it.")
-                    .withHint(
-                            "Say which you mean with lifecycle { destroy = true } or lifecycle { destroy = false }."));
-        }
+        boolean ambiguous = block.body().blocks(LifecycleReader.BLOCK_TYPE).isEmpty()
+                && block.header().isInTerraformFile();
         for (Address address : removedAddresses(block)) {
-            collector.removals.add(new Removal(address, destroy, block.header().toString()));
+            collector.removals.add(
+                    new Removal(address, destroy, ambiguous, block.header().toString()));
         }
     }
 

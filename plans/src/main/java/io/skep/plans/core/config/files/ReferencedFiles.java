@@ -29,6 +29,7 @@ public final class ReferencedFiles implements Beside {
     private final Map<String, String> savedSources;
     private final List<SourceFile> loadedFiles;
     private final SortedMap<String, SourceFile> documents = new TreeMap<>();
+    private List<Path> secretFiles = List.of();
 
     /**
      * Creates a reader for the given directory.
@@ -45,6 +46,17 @@ public final class ReferencedFiles implements Beside {
         this.environment = Map.copyOf(environment);
         this.savedSources = Map.copyOf(savedSources);
         this.loadedFiles = loadedFiles;
+    }
+
+    /** Sets the {@link #secretFiles}, and returns this reader. */
+    public ReferencedFiles withSecretFiles(List<Path> files) {
+        secretFiles = List.copyOf(files);
+        return this;
+    }
+
+    @Override
+    public List<Path> secretFiles() {
+        return secretFiles;
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class VariableValueCollector {
     private final Diagnostics diagnostics;
     private final Map<String, VariableValue> values = new TreeMap<>();
 
+    private final List<Path> filesRead = new ArrayList<>();
     private final boolean mayBeSensitive;
     private final boolean isTerraformRoot;
 
@@ -58,6 +59,10 @@ public final class VariableValueCollector {
 
     public Map<String, VariableValue> values() {
         return values;
+    }
+
+    public List<Path> filesRead() {
+        return List.copyOf(filesRead);
     }
 
     public void addEnvironment(Map<String, String> environment) {
@@ -111,6 +116,7 @@ public final class VariableValueCollector {
     }
 
     private void addFile(Path file) {
+        filesRead.add(file);
         files.readVariableFile(file).ifPresent(source -> {
             Diagnostics syntaxDiagnostics = new Diagnostics();
             List<AttributeSyntax> attributes = source.text().stripLeading().startsWith("{")

@@ -28,7 +28,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads the {@link StateSettings} of a topology before the rest of it is loaded, and regardless of errors elsewhere in
@@ -71,6 +73,28 @@ public final class StateSettingsReader {
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
                         .toList();
         return readSettings(directory, documents, savedValues, inputs, false);
+    }
+
+    /** Returns the files that the environment and a topology name for the state's passphrase. */
+    List<Path> passphraseFiles(Path directory, List<SourceFile> sources, Collection<VariableInput> inputs) {
+        List<String> names = new ArrayList<>();
+        Optional.ofNullable(environment.get("SKEP_STATE_PASSPHRASE_FILE")).ifPresent(names::add);
+        if (sources.stream().anyMatch(source -> source.text().contains("passphrase_file"))) {
+            try {
+                StateSettings.Encryption encryption =
+                        readSettings(directory, sources, Map.of(), inputs, true).encryption();
+                Stream.concat(encryption.key().stream(), encryption.fallbacks().stream())
+                        .forEach(key -> {
+                            if (key instanceof StateSettings.KeySource.PassphraseFile(String file)) {
+                                names.add(file);
+                            }
+                        });
+            } catch (UserError invalid) {
+                // The evaluation of the topology reports this, and then there is no plan.
+                return List.of();
+            }
+        }
+        return names.stream().map(directory::resolve).toList();
     }
 
     private StateSettings readSettings(

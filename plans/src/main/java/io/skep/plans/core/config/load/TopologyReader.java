@@ -74,6 +74,7 @@ public final class TopologyReader {
     private Optional<ExpressionSession> expressionSession = Optional.empty();
     private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
     private List<UnsetVariable> unsetVariables = List.of();
+    private final List<Path> secretFiles = new ArrayList<>();
 
     /** The number of diagnostics after the first evaluation. The caller shows those, so later evaluations omit them. */
     private int shownCount;
@@ -177,6 +178,7 @@ public final class TopologyReader {
         TopologyFiles topologyFiles = new TopologyFiles(types, files, diagnostics);
         Path directory = directoryOf(fileOrDirectory);
         List<SourceFile> sources = topologyFiles.readTopology(fileOrDirectory);
+        secretFiles.addAll(new StateSettingsReader(types, environment).passphraseFiles(directory, sources, inputs));
         Declarations declarations = parseDeclarations(sources);
         return evaluate(
                 directory,
@@ -331,7 +333,8 @@ public final class TopologyReader {
             Map<String, String> savedSources) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
         Functions functions = Functions.in(directory, new LocalEnvironment(environment, directory));
-        ReferencedFiles referencedFiles = new ReferencedFiles(directory, environment, savedSources, files);
+        ReferencedFiles referencedFiles =
+                new ReferencedFiles(directory, environment, savedSources, files).withSecretFiles(secretFiles);
         // A saved plan contains the files of the fetched modules, so it does not need the module cache.
         ModuleSources sources = ModuleSources.pinned(
                 referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);
@@ -398,6 +401,7 @@ public final class TopologyReader {
         valueCollector.addEnvironment(environment);
         valueCollector.addDirectory(directory);
         valueCollector.addInputs(inputs);
+        secretFiles.addAll(valueCollector.filesRead());
         return valueCollector.values();
     }
 

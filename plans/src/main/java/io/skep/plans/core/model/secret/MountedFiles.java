@@ -1,6 +1,7 @@
 package io.skep.plans.core.model.secret;
 
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 
 /**
  * The content of the files that Compose services mount, which is sensitive because any of them may hold a password. It
- * differs from other secrets in one way: a saved plan carries it among its sources, so that the plan applies without
+ * differs from other secrets in one way: an encrypted plan carries it among its sources, so that it applies without
  * the files. Everywhere else, in the plan too, there is only its digest.
  */
 public final class MountedFiles {
@@ -37,7 +38,7 @@ public final class MountedFiles {
     /** Starts the names of the files among a plan's sources. No topology file can have such a name. */
     private static final String SOURCE_PREFIX = ".skep/mounted/";
 
-    private static final String STACK_LABEL = "com.docker.stack.namespace";
+    static final String STACK_LABEL = "com.docker.stack.namespace";
 
     private MountedFiles() {}
 
@@ -111,6 +112,20 @@ public final class MountedFiles {
                 .map(path -> sources.get(SOURCE_PREFIX + path))
                 .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
                 .<Value>map(content -> new Secret(Values.text(content), source))
-                .or(() -> others.resolve(source, outputs));
+                .or(() -> {
+                    try {
+                        return others.resolve(source, outputs);
+                    } catch (UserError e) {
+                        throw pathOf(source).map(path -> unreadable(path, e)).orElse(e);
+                    }
+                });
+    }
+
+    private static UserError unreadable(String path, UserError cause) {
+        return new UserError(
+                "Cannot read " + path + ", which a service mounts. A saved plan carries such a file only if it is"
+                        + " encrypted. Apply the plan in a directory that has the file, or set SKEP_STATE_PASSPHRASE,"
+                        + " run `skep state rekey` and plan again.",
+                cause);
     }
 }

@@ -61,6 +61,10 @@ public final class StepGraphBuilder {
     /** Adds all steps and edges, and returns the graph. */
     public DefaultStepGraph build() {
         changes.values().forEach(this::addSteps);
+        inputs.state().resources().keySet().stream()
+                .filter(context::isHeld)
+                .forEach(held -> addChain(
+                        held, Sequencing.of(type(held)).stepsWhileHeld(held, context), ResourceStatus.SETTLED));
         changes.keySet().forEach(this::orderByDependencies);
         changes.keySet().forEach(this::orderDeposed);
         preparations.forEach(preparation ->
@@ -75,10 +79,11 @@ public final class StepGraphBuilder {
                         node.id(),
                         node.step(),
                         graph.predecessorIds(node),
-                        /* completesChange= */ graph.steps(node.step().address())
-                                .getLast()
-                                .id()
-                                .equals(node.id()),
+                        /* completesChange= */ statusByStepId.get(node.id()) != ResourceStatus.SETTLED
+                                && graph.steps(node.step().address())
+                                        .getLast()
+                                        .id()
+                                        .equals(node.id()),
                         statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING),
                         node.effects()))
                 .toList();
@@ -86,6 +91,9 @@ public final class StepGraphBuilder {
 
     private void addSteps(Change change) {
         Address address = change.address();
+        if (change.builds()) {
+            addChain(address, Sequencing.of(type(address)).stepsAhead(address, context), statusAhead(change));
+        }
         switch (change) {
             case Change.NoOp _ -> {}
             case Change.Create create -> {
@@ -149,6 +157,14 @@ public final class StepGraphBuilder {
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
             }
         }
+    }
+
+    private static ResourceStatus statusAhead(Change change) {
+        return switch (change) {
+            case Change.Create _ -> ResourceStatus.CREATING;
+            case Change.Replace replace when !replace.createBeforeDestroy() -> ResourceStatus.REMOVING;
+            default -> ResourceStatus.CHANGING;
+        };
     }
 
     private void addPreparationSteps(Change.Update change, ResourceStatus status) {

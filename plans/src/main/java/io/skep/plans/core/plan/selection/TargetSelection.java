@@ -49,6 +49,7 @@ import java.util.stream.Stream;
  */
 public final class TargetSelection {
     private static final int MAX_LISTED = 5;
+    private static final Address DATA_PATH_TUNNELS = Address.of(Kinds.WIREGUARD, "skep-swarm");
     private static final String FIREWALL = "firewall";
     private static final String FIREWALL_MEMBER = "firewall_member";
 
@@ -230,6 +231,7 @@ public final class TargetSelection {
                     queue.add(address.as(Kinds.BACKUP));
                 }
                 queue.addAll(portOpeners(address));
+                queue.addAll(newTunnels(address));
             }
         }
         if (selected.stream()
@@ -253,9 +255,12 @@ public final class TargetSelection {
         Change change = changes.getOrDefault(address, new Change.NoOp(address));
         if (address.is(Kinds.NODE) && change.builds()) {
             Address firewall = address.as(FIREWALL);
+            if (!(change instanceof Change.Update) && changes.containsKey(address.as(Kinds.SWARM_FIREWALL))) {
+                return List.of(address.as(FIREWALL_MEMBER), address.as(Kinds.SWARM_FIREWALL));
+            }
             boolean mayOpenPorts = !(change instanceof Change.Update) && changes.get(firewall) instanceof Change.Update;
             return mayOpenPorts ? List.of(address.as(FIREWALL_MEMBER), firewall) : List.of(address.as(FIREWALL_MEMBER));
-        } else if (address.is(FIREWALL) && change instanceof Change.Create) {
+        } else if ((address.is(FIREWALL) || address.is(Kinds.SWARM_FIREWALL)) && change instanceof Change.Create) {
             return inputs.desired().keySet().stream()
                     .filter(member -> member.is(FIREWALL_MEMBER)
                             && changes.get(member) instanceof Change.Create
@@ -263,6 +268,17 @@ public final class TargetSelection {
                     .toList();
         }
         return List.of();
+    }
+
+    /** Returns the tunnels that encrypt a new node's or network's traffic. It cannot depend on those of silent hosts. */
+    private List<Address> newTunnels(Address address) {
+        return (address.is(Kinds.NODE) || address.is(Kinds.NETWORK)) && changes.get(address) instanceof Change.Create
+                ? Address.ofKind(changes, Kinds.WIREGUARD).values().stream()
+                        .filter(change -> change instanceof Change.Create
+                                && change.address().block().equals(DATA_PATH_TUNNELS))
+                        .map(Change::address)
+                        .toList()
+                : List.of();
     }
 
     /** Returns whether a node must get the image of a selected service, which is a part of that service's release. */

@@ -81,6 +81,14 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
                 : "";
     }
 
+    /** Returns a line that skep did not write, without the values of its options, such as a command with a token. */
+    static String shown(String line) {
+        String options = options(line);
+        return KEY.matcher(line).matches()
+                ? options.replaceAll("=\"(?:\\\\.|[^\"\\\\])*+\"?", "=\"(hidden)\"") + line.substring(options.length())
+                : "(a line that is not a key)";
+    }
+
     private static boolean hasSameKey(String line, List<String> others) {
         return others.stream().anyMatch(other -> body(other).equals(body(line)));
     }
@@ -159,7 +167,7 @@ record AuthorizedKeys(String home, HostText text, boolean isLinked) {
                 change.warn(
                         SettingWarnings.SSH_KEYS_NOT_REVOKED,
                         home + "/.ssh or its authorized_keys is a link, which skep does not follow.",
-                        "Take them away with a line block on its target that has absent = true.");
+                        "Replace the link with a copy of its target, so that skep can revoke the keys there.");
                 record.putOwn(NAMED, change.intent(), keys);
             }
             return;

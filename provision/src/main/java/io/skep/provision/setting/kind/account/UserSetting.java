@@ -6,6 +6,7 @@ import static io.skep.provision.setting.core.SettingKind.FLAG;
 import static io.skep.provision.setting.core.SettingKind.SET;
 import static io.skep.provision.setting.core.SettingKind.TEXT;
 
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -14,6 +15,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.setting.core.AssumedSetting;
+import io.skep.provision.setting.core.CausingFiles;
 import io.skep.provision.setting.core.HostAccounts;
 import io.skep.provision.setting.core.HostAccounts.Former;
 import io.skep.provision.setting.core.HostAccounts.Group;
@@ -175,7 +177,9 @@ public record UserSetting(
         List<String> found = file.observe(named, wanted, hasKeys && record.has(CREATED));
         seen.setItems(
                 "keys",
-                found,
+                found.stream()
+                        .map(line -> named.contains(line) || wanted.contains(line) ? line : AuthorizedKeys.shown(line))
+                        .toList(),
                 spec -> AuthorizedKeys.lines(
                                 OpaqueValues.texts(spec.get("keys")).toList())
                         .equals(found));
@@ -193,12 +197,19 @@ public record UserSetting(
                         "sshd ignores the keys of " + user() + ", because others own or may write to " + path + ".",
                         "Give it to " + user() + " with chown, and run chmod o-w on it."));
         facts.first("more_keys", user())
-                .filter(_ -> hasKeys && seen.desired(UserSetting.class).isPresent())
-                .ifPresent(path -> seen.warn(
-                        SettingWarnings.SSH_KEYS_NOT_REVOKED,
-                        "sshd may also accept the keys in " + path + ", which skep neither restricts nor revokes.",
-                        "List those that should stay in \"keys\", and give that file a block with absent = true."));
+                .filter(_ -> hasKeys)
+                .map(path -> SettingWarnings.SSH_KEYS_NOT_REVOKED
+                        .of("sshd may also accept the keys in " + path + ", which skep neither restricts nor revokes.")
+                        .withHint(
+                                "List those that should stay in \"keys\", and give that file a block with absent = true.")
+                        .with(new CausingFiles(List.of(path))))
+                .ifPresent(warning ->
+                        seen.warn(forms.getLast().revokesKeyOf(forms.getFirst()) ? warning : warning.withoutRefusal()));
         return true;
+    }
+
+    private boolean revokesKeyOf(UserSetting stored) {
+        return !keys.orElse(List.of()).containsAll(stored.keys.orElse(List.of()));
     }
 
     private boolean addsTo(UserSetting stored) {
@@ -354,10 +365,12 @@ public record UserSetting(
                 .toList();
         List<String> grants = rule.otherGrants(change.record(), member);
         if (!sudo && !grants.isEmpty() && !user().equals(change.intent().login()) && !user().equals("root")) {
-            change.warn(
-                    SettingWarnings.USER_KEEPS_SUDO,
-                    "sudo is false, but " + Wording.list(grants, 3) + " lets " + user() + " use it.",
-                    "To end that, take the rule away with a line or file block that has absent = true.");
+            Diagnostic warning = SettingWarnings.USER_KEEPS_SUDO
+                    .of("sudo is false, but " + Wording.list(grants, 3) + " lets " + user() + " use it.")
+                    .withHint("To end that, take the rule away with a line or file block that has absent = true.")
+                    .with(new CausingFiles(grants));
+            // Only a change that takes skep's own rule away is meant to end the user's access.
+            change.warn(rule.isAdded(change.record()) ? warning : warning.withoutRefusal());
         }
         rule.set(change, sudo);
     }
@@ -408,10 +421,9 @@ public record UserSetting(
 
     private void keepForLogin(SettingChange change, String effect) {
         change.describeRemoval(effect + ", because skep logs in with it");
-        change.warn(
-                SettingWarnings.REMOVED_USER_HAS_ACCESS,
-                "skep logs in as " + user() + ", so " + effect + ".",
-                "To take it away, first give the host another user, and then write absent = true.");
+        change.warn(SettingWarnings.REMOVED_USER_HAS_ACCESS
+                .of("skep logs in as " + user() + ", so " + effect + ".")
+                .withHint("Keep the block until skep logs in to the host as another user, and remove it then."));
     }
 
     private void delete(SettingChange change, HostAccounts accounts, User account) {

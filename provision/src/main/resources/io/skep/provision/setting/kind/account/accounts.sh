@@ -92,20 +92,3 @@ leave_group() {
     edit_accounts
     if has gpasswd; then gpasswd -d "$1" "$2" > /dev/null; else delgroup "$1" "$2"; fi
 }
-
-# keep_account NAME RECORD and restore_account NAME RECORD. The password's hash stays on the host.
-keep_account() {
-    for database in passwd shadow subuid subgid; do
-        [ -e /etc/$database ] || continue
-        NAME=$1 awk -F : '$1 == ENVIRON["NAME"]' /etc/$database > "$trial/note"
-        save_note "$2/private-$database"
-    done
-}
-restore_account() {
-    edit_accounts
-    for database in passwd shadow subuid subgid; do
-        [ -s "$store/$2/private-$database" ] || continue
-        # An interrupted attempt may have left lines.
-        splice /etc/$database "$(NAME=$1 awk -F : '$1 == ENVIRON["NAME"] { printf "%d ", NR }' /etc/$database)" "$2/private-$database"
-    done
-}

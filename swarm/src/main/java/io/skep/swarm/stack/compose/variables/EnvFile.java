@@ -2,7 +2,11 @@ package io.skep.swarm.stack.compose.variables;
 
 import io.skep.plans.hcl.diagnostic.PastedText;
 import io.skep.swarm.stack.compose.variables.Interpolation.InterpolationException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -33,6 +37,7 @@ public final class EnvFile {
     /**
      * The result of parsing an env file.
      *
+     * @param assignments what each variable's value interpolates
      * @param unsetLines the lines that refer to a variable that is not set
      * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads
      *     differently
@@ -43,12 +48,40 @@ public final class EnvFile {
      */
     public record Parsed(
             SequencedMap<String, String> variables,
+            Map<String, Assignment> assignments,
             Set<Integer> unsetLines,
             Set<Integer> interpretedLines,
             Set<String> inheritedNames,
             Set<Integer> literalLines,
             Set<Integer> fenceLines,
             Set<Integer> oddNameLines) {}
+
+    /** A line that sets a variable, with the variables that it interpolates. Two are equal only if they are the same. */
+    public static final class Assignment {
+        private String name = "";
+        private final Set<String> environment = new TreeSet<>();
+        private final Set<String> earlier = new TreeSet<>();
+        private final List<Assignment> lines = new ArrayList<>();
+
+        String name() {
+            return name;
+        }
+
+        /** Returns the variables that it takes from the stack. */
+        Set<String> environment() {
+            return environment;
+        }
+
+        /** Returns the variables that it takes from the preceding env files. */
+        Set<String> earlier() {
+            return earlier;
+        }
+
+        /** Returns the lines of its own file that it uses. */
+        List<Assignment> lines() {
+            return lines;
+        }
+    }
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -66,6 +99,9 @@ public final class EnvFile {
     private final UnknownMarks unknowns;
     private final ComposeDialect dialect;
     private final Set<String> fileSecrets;
+    private final Map<String, Assignment> assignments = new HashMap<>();
+    private Assignment current = new Assignment();
+    private boolean skipsInvalidValues;
     private long expandedLength;
     private int position;
     private int lineNumber = 1;
@@ -111,9 +147,24 @@ public final class EnvFile {
                 .parse(true);
     }
 
+    /** Parses a file again with only the variables that some of its lines need. A line that needs another may get a wrong value. */
+    static Map<String, String> readAgain(
+            String text,
+            boolean raw,
+            Function<String, Optional<String>> environment,
+            Function<String, Optional<String>> earlierVariables,
+            ComposeDialect dialect)
+            throws InterpolationException {
+        UnknownMarks none = new UnknownMarks(new SensitiveMarks(false));
+        EnvFile file = new EnvFile(text, environment, earlierVariables, none, dialect, Set.of());
+        file.skipsInvalidValues = true;
+        return file.parse(raw).variables();
+    }
+
     private Parsed parse(boolean raw) throws InterpolationException {
         while (position < text.length()) {
             int start = position;
+            current = new Assignment();
             int end = endOfLine(position);
             String line = text.substring(position, end).stripLeading();
             if (line.startsWith("\uFEFF") || line.indexOf('\0') >= 0) {
@@ -141,7 +192,14 @@ public final class EnvFile {
             }
         }
         return new Parsed(
-                variables, unsetLines, interpretedLines, inheritedNames, literalLines, fenceLines, oddNameLines);
+                variables,
+                assignments,
+                unsetLines,
+                interpretedLines,
+                inheritedNames,
+                literalLines,
+                fenceLines,
+                oddNameLines);
     }
 
     private InterpolationException malformed(String line) {
@@ -175,12 +233,30 @@ public final class EnvFile {
         boolean isSetLater = fileSecrets.contains(name)
                 && !variables.containsKey(name)
                 && earlierVariables.apply(name).isEmpty();
-        return isSetLater ? Optional.empty() : environment.apply(name);
+        Optional<String> value = isSetLater ? Optional.empty() : environment.apply(name);
+        value.ifPresent(_ -> current.environment.add(name));
+        return value;
+    }
+
+    private Optional<String> fromFiles(String name) {
+        Assignment line = assignments.get(name);
+        if (line != null) {
+            current.lines.add(line);
+            return Optional.ofNullable(variables.get(name));
+        }
+        current.earlier.add(name);
+        return earlierVariables.apply(name);
+    }
+
+    private void assign(String name, String value) {
+        current.name = name;
+        assignments.put(name, current);
+        variables.put(name, value);
     }
 
     private void inherit(String name) {
         fromEnvironment(name).ifPresent(value -> {
-            variables.put(name, value);
+            assign(name, value);
             inheritedNames.add(name);
         });
     }
@@ -189,7 +265,7 @@ public final class EnvFile {
         if (PastedText.ODD_SPACE.matcher(name).find()) {
             oddNameLines.add(lineNumber);
         }
-        variables.put(name, value);
+        assign(name, value);
         inheritedNames.remove(name);
     }
 
@@ -257,13 +333,15 @@ public final class EnvFile {
     }
 
     private String interpolate(String plain) throws InterpolationException {
-        Function<String, Optional<String>> lookup = name -> fromEnvironment(name)
-                .or(() -> Optional.ofNullable(variables.get(name)))
-                .or(() -> earlierVariables.apply(name));
+        Function<String, Optional<String>> lookup =
+                name -> fromEnvironment(name).or(() -> fromFiles(name));
         String value;
         try {
             value = new Interpolation(lookup, _ -> unsetLines.add(lineNumber), unknowns, dialect).interpolate(plain);
         } catch (InterpolationException e) {
+            if (skipsInvalidValues) {
+                return "";
+            }
             throw new InterpolationException("Line " + lineNumber + ": " + e.detail());
         }
         expandedLength += value.length();

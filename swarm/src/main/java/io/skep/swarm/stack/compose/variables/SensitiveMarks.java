@@ -2,6 +2,7 @@ package io.skep.swarm.stack.compose.variables;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -11,9 +12,12 @@ import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,13 +38,28 @@ public final class SensitiveMarks {
     private static final Pattern MARK = Pattern.compile(START + "(\\d{1,9})" + END);
 
     private final List<Variable> variables = new ArrayList<>();
+    private final Map<Variable, Integer> indexes = new HashMap<>();
     private final boolean enabled;
+    private final Set<String> publicNames;
+    private boolean isUsed;
 
-    private record Variable(String name, Secret secret) {}
+    /** A value behind a mark. One from outside is hidden only after the loader has interpreted it. */
+    private record Variable(String name, Secret secret, boolean isFromOutside) {}
 
     /** Creates marks for one load of a stack. If they are not enabled, the loader gets the values themselves. */
     public SensitiveMarks(boolean enabled) {
+        this(enabled, Set.of());
+    }
+
+    /** Creates marks for a stack that declares some of its variables from outside public. */
+    public SensitiveMarks(boolean enabled, Set<String> publicNames) {
         this.enabled = enabled;
+        this.publicNames = publicNames;
+    }
+
+    /** Returns whether a variable of an env file or the shell is left in clear. */
+    public boolean isPublic(String name) {
+        return !enabled || publicNames.contains(name);
     }
 
     /**
@@ -51,16 +70,58 @@ public final class SensitiveMarks {
         if (!enabled || textOf(secret).isEmpty()) {
             return textOf(secret);
         }
-        Variable variable = new Variable(name, secret);
-        if (!variables.contains(variable)) {
+        isUsed = true;
+        return add(new Variable(name, secret, /* isFromOutside= */ false));
+    }
+
+    /** Returns the mark of a value from an env file or the shell. */
+    public String hide(String name, Secret secret) {
+        return textOf(secret).isEmpty() ? "" : add(new Variable(name, secret, /* isFromOutside= */ true));
+    }
+
+    private String add(Variable variable) {
+        int index = indexes.computeIfAbsent(variable, _ -> variables.size());
+        if (index == variables.size()) {
             variables.add(variable);
         }
-        return START + variables.indexOf(variable) + END;
+        return START + index + END;
+    }
+
+    /** Returns a text with the values from outside in place of their marks. */
+    public String unhide(String text) {
+        return MARK.matcher(text)
+                .replaceAll(mark -> Matcher.quoteReplacement(find(mark.group(1))
+                        .filter(Variable::isFromOutside)
+                        .map(variable -> textOf(variable.secret()))
+                        .orElse(mark.group())));
+    }
+
+    /**
+     * Returns the mark of a text that is computed from one with marks.
+     *
+     * @param expression computes the result again, with {@code %s} for the text
+     */
+    public String derive(String result, String expression, String text) {
+        Source source = new Source(expression.formatted("text"), Entries.NONE.with("text", restore(Values.text(text))));
+        String name = MARK.matcher(text)
+                .results()
+                .flatMap(mark -> find(mark.group(1)).stream())
+                .map(Variable::name)
+                .findFirst()
+                .orElse("");
+        return hide(name, new Secret(Values.revealed(restore(Values.text(result))), source));
+    }
+
+    /** Returns the mark of what follows a prefix in a text, where a hidden value holds some of the prefix. */
+    public String withoutPrefix(String text, String prefix) {
+        String whole = textOf(restore(Values.text(text)));
+        String literal = HclLiterals.string(prefix).replace("%", "%%");
+        return derive(whole.replaceFirst("^" + Pattern.quote(prefix), ""), "trimprefix(%s, " + literal + ")", text);
     }
 
     /** Returns whether any sensitive variable was substituted. */
     public boolean isUsed() {
-        return !variables.isEmpty();
+        return isUsed;
     }
 
     /** Returns whether a text contains a mark. */
@@ -70,7 +131,7 @@ public final class SensitiveMarks {
 
     /** Returns the value with every string that contains marks replaced by a secret that apply can recompute. */
     Value restore(Value value) {
-        if (!isUsed()) {
+        if (variables.isEmpty()) {
             return value;
         }
         return value instanceof Text(String text) && isMarked(text)
@@ -119,19 +180,13 @@ public final class SensitiveMarks {
                 .distinct();
     }
 
-    /**
-     * Returns whether {@link #restore} joined a secret from several parts. The source of such a
-     * secret stores the parts that are not sensitive in plain text.
-     */
-    public static boolean isJoined(Secret secret) {
-        return secret.source().expression().equals(JOIN);
-    }
-
     /** Returns the diagnostic with the names of variables in place of their marks. */
     Diagnostic explain(Diagnostic diagnostic) {
         Diagnostic named = diagnostic.mapTexts(this::named);
-        return named.equals(diagnostic)
-                ? diagnostic
+        boolean namesSensitive =
+                !diagnostic.mapTexts(this::unhide).mapTexts(this::named).equals(diagnostic.mapTexts(this::unhide));
+        return !namesSensitive
+                ? named
                 : named.withHint("The variable is sensitive, so skep does not interpret its value."
                         + " If it is no secret, pass it to the stack with nonsensitive(...).");
     }
@@ -143,7 +198,8 @@ public final class SensitiveMarks {
     }
 
     private Optional<Variable> find(String index) {
-        return variables.stream().skip(Integer.parseInt(index)).findFirst();
+        int number = Integer.parseInt(index);
+        return number < variables.size() ? Optional.of(variables.get(number)) : Optional.empty();
     }
 
     public static String textOf(Value value) {

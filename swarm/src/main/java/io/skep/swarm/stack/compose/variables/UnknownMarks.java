@@ -49,6 +49,10 @@ public final class UnknownMarks {
         this.sensitive = sensitive;
     }
 
+    public SensitiveMarks sensitive() {
+        return sensitive;
+    }
+
     /** Returns the mark of a variable. It may turn out to be null, which means that it is not set. */
     public String mark(String name, Later value) {
         return add(name, capture(name.replaceAll("\\W", "_"), value));

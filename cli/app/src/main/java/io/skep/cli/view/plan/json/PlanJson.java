@@ -92,7 +92,7 @@ public final class PlanJson {
         return JsonWriter.object()
                 .with("id", acceptance.id())
                 .with("reason", acceptance.reason())
-                .with("location", acceptance.location().toString());
+                .with("location", acceptance.origin());
     }
 
     /** Returns the output of {@code skep show -json}. */

@@ -16,8 +16,9 @@ import io.skep.plans.text.Wording;
 import io.skep.provision.warning.EngineWarnings;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.ServiceImpact;
+import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SecondWriters;
 import io.skep.swarm.volume.VolumeImpact;
-import io.skep.swarm.volume.VolumeWriters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -207,7 +208,8 @@ public final class ImpactView {
                 .filter(service -> service.effects().contains(TaskStop.RESTART))
                 .map(ServiceImpact::service)
                 .filter(service -> Stream.ofNullable(plan.desired().get(service))
-                        .anyMatch(desired -> VolumeWriters.overlap(desired.spec())))
+                        .anyMatch(desired -> !SecondWriters.overlap(ServiceSpec.of(desired.spec()))
+                                .isEmpty()))
                 .toList();
     }
 

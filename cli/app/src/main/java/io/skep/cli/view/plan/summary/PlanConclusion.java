@@ -91,9 +91,8 @@ public final class PlanConclusion {
 
     private static String acceptances(Plan plan, AnsiStyle style) {
         String lines = plan.acceptances().stream()
-                .map(each ->
-                        "  " + ControlCharacters.escapeName(each.id() + " (" + each.location() + "): " + each.reason())
-                                + "\n")
+                .map(each -> "  "
+                        + ControlCharacters.escapeName(each.id() + " (" + each.origin() + "): " + each.reason()) + "\n")
                 .distinct()
                 .collect(Collectors.joining());
         return lines.isEmpty() ? "" : style.bold("Accepted warnings") + "\n\n" + lines + "\n";

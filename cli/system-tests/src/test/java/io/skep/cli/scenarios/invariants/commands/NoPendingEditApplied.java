@@ -26,11 +26,13 @@ public final class NoPendingEditApplied implements Invariant {
                         .map(change -> change + " was changed by " + run));
     }
 
-    /** A rollback is there to change its service's spec. {@link RollbackHolds} checks to what. */
+    /** A rollback is there to change the specs of its service or stack. {@link RollbackHolds} checks to what. */
     private static Map<String, String> configuration(CommandRun run, FleetSnapshot snapshot) {
         Map<String, String> configuration = new TreeMap<>(snapshot.configuration());
         if (run.is("rollback")) {
-            configuration.remove("spec of " + run.arguments().get(1));
+            configuration
+                    .keySet()
+                    .removeIf(name -> name.matches("spec of " + run.arguments().get(1) + "(_.*)?"));
         }
         return configuration;
     }

@@ -8,11 +8,23 @@ import io.skep.cli.simulation.SimulationHarness;
 import java.util.Map;
 import java.util.Optional;
 
-/** A command whose exit code says that nothing was changed has changed nothing, and {@code -strict} lets no hazard pass. */
+/**
+ * A refused apply has changed nothing, and neither has a command whose exit code says so. {@code -strict} lets no hazard pass.
+ */
 public final class RefusalChangesNothing implements Invariant {
+
+    private Optional<FleetSnapshot> previous = Optional.empty();
 
     @Override
     public Optional<String> findViolation(SimulationHarness harness, TrialResult result) {
+        Optional<FleetSnapshot> before = previous;
+        FleetSnapshot after = FleetSnapshot.of(harness.world());
+        previous = Optional.of(after);
+        if (!result.planDiagnostics().isEmpty() && result.operation().isUndisturbed()) {
+            return before.flatMap(fleet -> FleetSnapshot.firstDifference(fleet.configuration(), after.configuration())
+                            .or(() -> FleetSnapshot.firstDifference(fleet.condition(), after.condition())))
+                    .map(change -> change + " was changed by an apply that was refused: " + result.planDiagnostics());
+        }
         return result.command()
                 .filter(run -> run.exitedWith(1, 4, 5, 8) || hasHazardUnderStrict(run))
                 .flatMap(run -> findChange(run).map(change -> change + " was changed by " + run));

@@ -3,6 +3,7 @@ package io.skep.plans.core.config.eval.expression;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.types.TypeConstraintParser;
 import io.skep.plans.core.config.types.TypeConversion;
+import io.skep.plans.core.model.secret.SourceReader;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
@@ -58,6 +59,7 @@ public final class ExpressionResolver {
     private final ResourceOutputs outputs;
     private final Map<String, Value> variables;
     private final Functions functions;
+    private final List<SourceReader> readers;
     private final Map<String, Optional<Expression>> parsed;
 
     /**
@@ -67,6 +69,13 @@ public final class ExpressionResolver {
      * @param functions the functions, bound to the topology's directory
      */
     public ExpressionResolver(ResourceOutputs outputs, Map<String, Value> variables, Functions functions) {
+        this(outputs, variables, functions, List.of());
+    }
+
+    /** Creates a resolver that also knows the sources of these readers. */
+    public ExpressionResolver(
+            ResourceOutputs outputs, Map<String, Value> variables, Functions functions, List<SourceReader> readers) {
+        this.readers = readers;
         this.parsed = new ConcurrentHashMap<>();
         this.outputs = outputs;
         this.variables = Map.copyOf(variables);
@@ -161,6 +170,15 @@ public final class ExpressionResolver {
         Value evaluate(Source source) {
             Diagnostics diagnostics = new Diagnostics();
             Entries captured = (Entries) resolve(source.captured());
+            for (SourceReader reader : readers) {
+                if (reader.expression().equals(source.expression())) {
+                    Source resolvedSource = new Source(source.expression(), captured);
+                    return OpaqueValues.containsUnknown(captured)
+                            ? new Later(resolvedSource, OpaqueValues.origins(List.of(captured)))
+                            : new Secret(
+                                    Values.text(reader.read((Entries) OpaqueValues.reveal(captured))), resolvedSource);
+                }
+            }
             return parse(source.expression(), diagnostics)
                     .flatMap(expression -> switch (source.expression()) {
                         case AttributeConversion.CONVERSION ->

@@ -1,0 +1,69 @@
+package io.skep.plans.core.state;
+
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * Rewrites the values in snapshots and journals, and leaves their structure as it is.
+ *
+ * @param specs rewrites the spec of a resource
+ * @param outputs rewrites an output of the topology, given its name
+ * @param messages rewrites the error of a step
+ */
+public record StateFilter(
+        BiFunction<Address, Entries, Entries> specs,
+        BiFunction<String, Value, Value> outputs,
+        UnaryOperator<String> messages) {
+    /** Changes nothing. */
+    public static final StateFilter NONE =
+            new StateFilter((_, spec) -> spec, (_, output) -> output, UnaryOperator.identity());
+
+    public State apply(State state) {
+        SortedMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
+        resources.replaceAll((_, stored) -> apply(stored));
+        return new State(state.lineage(), state.serial(), state.topology(), resources, filtered(state.outputs()));
+    }
+
+    public ResourceState apply(ResourceState stored) {
+        return new ResourceState(
+                stored.address(),
+                specs.apply(stored.address(), stored.spec()),
+                stored.outputs(),
+                stored.dependencies(),
+                stored.status(),
+                stored.pendingSerial());
+    }
+
+    public JournalEntry apply(JournalEntry entry) {
+        return switch (entry) {
+            case JournalEntry.Begun(String step, Address address, String title, var intent) ->
+                new JournalEntry.Begun(step, address, title, intent.map(found -> filtered(address, found)));
+            case JournalEntry.Failed(String step, Address address, String error) ->
+                new JournalEntry.Failed(step, address, messages.apply(error));
+            case JournalEntry.Settled(ResourceState stored) -> new JournalEntry.Settled(apply(stored));
+            case JournalEntry.Outputs(var values) -> new JournalEntry.Outputs(filtered(values));
+            case JournalEntry.Opened _,
+                    JournalEntry.Done _,
+                    JournalEntry.Gone _,
+                    JournalEntry.Moved _,
+                    JournalEntry.Closed _ -> entry;
+        };
+    }
+
+    private Intent filtered(Address address, Intent intent) {
+        return new Intent(
+                intent.status(), intent.newInstance(), specs.apply(address, intent.spec()), intent.dependencies());
+    }
+
+    private SortedMap<String, Value> filtered(SortedMap<String, Value> values) {
+        SortedMap<String, Value> filtered = new TreeMap<>(values);
+        filtered.replaceAll(outputs);
+        return filtered;
+    }
+}

@@ -1,0 +1,34 @@
+package io.skep.swarm.image.build;
+
+import io.skep.plans.topology.Beside;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the files in a build context that only this run knows to hold secrets, such as a {@code -var-file} of any name. The image's spec
+ * lists them, so that a saved plan and later runs leave them out too.
+ */
+final class LeftOutFiles {
+    private LeftOutFiles() {}
+
+    /** Returns their paths, relative to the context. */
+    static List<String> in(String context, Beside files) {
+        List<String> paths = new ArrayList<>();
+        try {
+            for (Path file : files.secretFiles()) {
+                Path root = files.path(context).toRealPath();
+                // A pipe, as from -var-file=<(...), has no real path.
+                if (Files.isRegularFile(file) && file.toRealPath().startsWith(root)) {
+                    paths.add(root.relativize(file.toRealPath()).toString());
+                }
+            }
+        } catch (IOException unreadable) {
+            // The plan reports a context that it cannot read.
+            return List.of();
+        }
+        return paths;
+    }
+}
