@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,7 +59,7 @@ public final class FakeEngine implements Connection {
     private final FakeTaskContainers tasks;
     private final FakeRoutes routes;
     private final boolean recordsRequests;
-    private final FakeRegistry registry = new FakeRegistry();
+    private final FakeRegistry registry;
     private final Execs execs = new Execs();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
@@ -92,7 +93,9 @@ public final class FakeEngine implements Connection {
         this.directory = new FakeSwarmDirectory(this, swarms);
         this.recordsRequests = swarms == SHARED;
         this.member = new FakeMember(changed -> swarms.save(this, FakeSwarms.MEMBER_PREFIX, changed::toJson));
-        this.images = new FakeImages(changed -> swarms.save(this, FakeSwarms.IMAGES_PREFIX, changed::toJson));
+        this.registry = swarms == SHARED ? new FakeRegistry() : swarms.registry();
+        this.images =
+                new FakeImages(name, registry, changed -> swarms.save(this, FakeSwarms.IMAGES_PREFIX, changed::toJson));
         this.containers =
                 new FakeContainers(changed -> swarms.save(this, FakeSwarms.CONTAINERS_PREFIX, changed::toJson));
         this.tasks = new FakeTaskContainers(this, swarms.shutdowns());
@@ -229,14 +232,21 @@ public final class FakeEngine implements Connection {
                 && (endpoint.equals(address + ":2377") || endpoint.equals(member.advertiseAddress() + ":2377"));
     }
 
-    /** Returns the registries that this engine can reach. */
+    /** Returns the registries of the simulation. In the default simulation, each engine has its own. */
     public FakeRegistry registry() {
         return registry;
     }
 
-    /** Returns the images that were loaded into the engine. */
+    /** Returns the images that the engine has loaded or pulled. */
     public FakeImages images() {
         return images;
+    }
+
+    /** Removes every image that no container uses. Ended tasks have no containers. */
+    public void pruneImages() {
+        images.pruneExcept(Stream.concat(containers.summaries().stream(), tasks.summaries().stream())
+                .map(container -> container.path("Image").asString(""))
+                .toList());
     }
 
     /** Returns the engine's containers and images. */

@@ -17,16 +17,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Simulates the images that are loaded into one fake engine. Like the classic store, it accepts an archive that omits a
- * layer only if it already has that layer and its parents.
+ * Simulates the images that one fake engine has loaded or pulled. Like the classic store, it accepts an archive that
+ * omits a layer only if it already has that layer and its parents, and gives no tag to an image that is pulled by digest.
  *
  * <p>Thread-safe.
  */
 public final class FakeImages {
     private final ObjectNode byName = EngineJson.object();
+    private final String host;
+    private final FakeRegistry registry;
     private final Consumer<FakeImages> changeListener;
 
-    FakeImages(Consumer<FakeImages> changeListener) {
+    FakeImages(String host, FakeRegistry registry, Consumer<FakeImages> changeListener) {
+        this.host = host;
+        this.registry = registry;
         this.changeListener = changeListener;
     }
 
@@ -56,28 +60,96 @@ public final class FakeImages {
 
     /** Removes an image, as {@code docker image rm} does. */
     public synchronized void remove(String name) {
-        byName.remove(name);
+        byName.remove(List.of(name, keyOf(new ImageName(name))));
         changeListener.accept(this);
     }
 
-    /** Handles a request to list, inspect or remove loaded images, or returns empty for any other request. */
-    synchronized Optional<FakeResponse> handle(String method, String path) {
+    /** Returns whether a container of this image could start without a pull. */
+    public synchronized boolean has(String name) {
+        ImageName image = new ImageName(name);
+        return find(name).isPresent() || !(image.isBuilt() || registry.tracks(image));
+    }
+
+    /** Removes all images but these, as {@code docker image prune --all} does. */
+    synchronized void pruneExcept(List<String> used) {
+        List<JsonNode> ids = used.stream()
+                .flatMap(name -> find(name).stream())
+                .map(image -> image.path("Id"))
+                .toList();
+        byName.removeIf(image -> !ids.contains(image.path("Id")));
+        changeListener.accept(this);
+    }
+
+    /**
+     * Prepares a task's image, and returns whether the engine has it. The engine pulls unless it has the digest, and
+     * ignores a failed pull. Source: pullImage in moby's daemon/cluster/executor/container/adapter.go.
+     */
+    synchronized boolean prepare(ImageName image, int login) {
+        if (registry.tracks(image) && !(image.hasDigest() && has(image.text()))) {
+            pull(image, login, /* byTask= */ true);
+        }
+        return has(image.text());
+    }
+
+    /** Pulls an image of a tracked repository. */
+    synchronized FakeResponse pull(ImageName name, int login, boolean byTask) {
+        FakeResponse response = registry.pull(host, name, login, byTask);
+        if (response.status() != 200) {
+            return response;
+        }
+        String digest =
+                EngineJson.parse(response.body()).at("/Descriptor/digest").asString("");
+        ObjectNode image = EngineJson.object()
+                .put("Id", "sha256:" + Sha256.hex(digest))
+                .put("Os", "linux")
+                .put("Architecture", "amd64");
+        image.putArray("RepoTags");
+        image.putArray("RepoDigests").add(keyOf(name.withDigest(digest)));
+        byName.set(keyOf(name.withDigest(digest)), image);
+        if (!name.hasDigest()) {
+            tag(image, keyOf(name));
+        }
+        changeListener.accept(this);
+        return FakeResponse.ok(EngineJson.object().put("status", "Digest: " + digest));
+    }
+
+    /** Returns what identifies an image among those of an engine or a registry: its digest, or else its tag. */
+    static String keyOf(ImageName image) {
+        return image.repository() + (image.hasDigest() ? "@" + image.digest() : ":" + image.tag());
+    }
+
+    /** Handles a request to list, inspect, tag or remove known images, or returns empty for any other request. */
+    synchronized Optional<FakeResponse> handle(String method, String path, Map<String, String> query) {
         if (path.equals("/images/json")) {
             return Optional.of(FakeResponse.ok(EngineJson.array().addAll(List.copyOf(byName.values()))));
         }
-        String name = path.replaceAll("^/images/|/json$", "");
-        Optional<JsonNode> image = byName.valueStream()
-                .filter(candidate -> candidate.path("Id").asString("").equals(name))
-                .findFirst()
-                .or(() -> byName.optional(name));
+        String name = path.replaceAll("^/images/|/(json|tag)$", "");
+        Optional<JsonNode> image = find(name);
         if (image.isEmpty()) {
-            return Optional.of(FakeResponse.notFound("No such image: " + name))
-                    .filter(_ -> new ImageName(name).isBuilt());
+            return Optional.of(FakeResponse.notFound("No such image: " + name)).filter(_ -> !has(name));
         } else if (method.equals("DELETE")) {
             remove(name);
             return Optional.of(FakeResponse.ok(EngineJson.array()));
+        } else if (path.endsWith("/tag")) {
+            tag(image.get(), query.getOrDefault("repo", "") + ":" + query.getOrDefault("tag", "latest"));
+            changeListener.accept(this);
         }
         return image.map(FakeResponse::ok);
+    }
+
+    private void tag(JsonNode image, String name) {
+        byName.set(name, image.deepCopy())
+                .withObjectProperty(name)
+                .putArray("RepoTags")
+                .add(name);
+    }
+
+    private Optional<JsonNode> find(String name) {
+        return byName.optional(name)
+                .or(() -> byName.optional(keyOf(new ImageName(name))))
+                .or(() -> byName.valueStream()
+                        .filter(image -> image.path("Id").asString("").equals(name))
+                        .findFirst());
     }
 
     /** Loads a compressed archive. */

@@ -49,7 +49,7 @@ final class FakeObjects {
             return list(kind, EngineJson.parse(query.getOrDefault("filters", "{}")));
         }
         if (parts[1].equals("create")) {
-            return withValidSpec(kind, body, spec -> create(kind, spec));
+            return withValidSpec(kind, body, spec -> create(kind, spec, query));
         }
         boolean asksForSwarmNetwork = kind.equals("networks") && "swarm".equals(query.get("scope"));
         ObjectNode found = store.find(kind, parts[1])
@@ -149,7 +149,7 @@ final class FakeObjects {
                 : labels.path(keyAndValue[0]).asString("").equals(keyAndValue[1]);
     }
 
-    FakeResponse create(String kind, ObjectNode body) {
+    FakeResponse create(String kind, ObjectNode body, Map<String, String> query) {
         String name = body.path("Name").asString("");
         if (store.find(kind, name).isPresent()) {
             return switch (kind) {
@@ -178,9 +178,18 @@ final class FakeObjects {
         }
         ObjectNode object = EngineJson.object();
         object.set("Spec", requestedSpec);
+        storeLogin(object, query);
         FakeJobs.startIteration(object);
         String objectId = store.add(kind, kind + swarmKey, object);
         return FakeResponse.created(EngineJson.object().put("ID", objectId).put("Id", objectId));
+    }
+
+    /** A request without credentials leaves a service those that it has. */
+    private static void storeLogin(ObjectNode service, Map<String, String> query) {
+        Optional.ofNullable(query.get(FakeTasks.LOGIN))
+                .map(Integer::parseInt)
+                .filter(login -> login != FakeRegistry.ANONYMOUS)
+                .ifPresent(login -> service.put(FakeTasks.LOGIN, login));
     }
 
     private Optional<FakeResponse> updateError(String kind, JsonNode object, JsonNode spec) {
@@ -223,6 +232,7 @@ final class FakeObjects {
                 FakeUpdates.rollBack(stored, "manually requested rollback");
             } else if (kind.equals("services")) {
                 FakeUpdates.setSpec(stored, spec);
+                storeLogin(stored, query);
             } else {
                 stored.set("Spec", spec);
             }

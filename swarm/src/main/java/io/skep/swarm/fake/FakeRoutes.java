@@ -4,6 +4,7 @@ import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.HttpHead;
+import io.skep.swarm.image.ImageName;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,10 +81,19 @@ final class FakeRoutes {
             resources.remove(List.of("SwapBytes", "MemorySwappiness"));
         }
         Map<String, String> query = parseQuery(parts.length > 1 ? parts[1] : "");
-        auth.ifPresent(text -> engine.registry().recordAuthHeader(path, text));
+        int login = auth.map(header -> engine.registry().identify(path, header)).orElse(FakeRegistry.ANONYMOUS);
+        auth.ifPresent(_ -> query.put(FakeTasks.LOGIN, Integer.toString(login)));
         if (path.startsWith(DISTRIBUTION_PREFIX)) {
             String image = path.substring(DISTRIBUTION_PREFIX.length(), path.length() - "/json".length());
-            return engine.registry().inspect(URLDecoder.decode(image, StandardCharsets.UTF_8));
+            return engine.registry()
+                    .inspect(engine.name(), new ImageName(URLDecoder.decode(image, StandardCharsets.UTF_8)), login);
+        }
+        if (path.equals("/images/create") && engine.registry().tracks(imageToPull(query))) {
+            return engine.images().pull(imageToPull(query), login, /* byTask= */ false);
+        }
+        if (path.equals("/containers/create")
+                && !engine.images().has(body.path("Image").asString(""))) {
+            return FakeResponse.notFound("No such image: " + body.path("Image").asString(""));
         }
         if (path.startsWith("/exec/") || (path.startsWith("/containers/") && path.endsWith("/exec"))) {
             return engine.execs().handle(path.substring(1).split("/", -1), body);
@@ -109,7 +119,7 @@ final class FakeRoutes {
         if (path.startsWith("/containers/") || path.startsWith("/images/")) {
             String decoded = URLDecoder.decode(path, StandardCharsets.UTF_8);
             return engine.images()
-                    .handle(method, decoded)
+                    .handle(method, decoded, query)
                     .orElseGet(() -> engine.containers().handle(method, decoded, query, body));
         }
         return switch (method + " " + path) {
@@ -122,6 +132,10 @@ final class FakeRoutes {
                 leave(query.getOrDefault("force", "false").equals("true"));
             default -> forwardToSwarm(method, path, query, body);
         };
+    }
+
+    private static ImageName imageToPull(Map<String, String> query) {
+        return new ImageName(query.getOrDefault("fromImage", ""));
     }
 
     private ObjectNode info() {

@@ -108,7 +108,9 @@ public final class FakeSwarm {
 
     /** Simulates the creation of an object outside skep, and returns its ID. */
     public synchronized String makeByHand(String kind, ObjectNode body) {
-        return EngineJson.parse(objects.create(kind, body).body()).path("ID").asString("");
+        return EngineJson.parse(objects.create(kind, body, Map.of()).body())
+                .path("ID")
+                .asString("");
     }
 
     /**

@@ -32,6 +32,7 @@ public final class FakeSwarms {
     private final SortedMap<String, String> saved;
     private final Map<String, FakeSwarm> byId = new ConcurrentSkipListMap<>();
     private final FakeShutdowns shutdowns = new FakeShutdowns();
+    private final FakeRegistry registry = new FakeRegistry();
     private int lastId;
     private volatile boolean hasHardware = true;
 
@@ -65,6 +66,11 @@ public final class FakeSwarms {
     /** Returns what decides how long the tasks of this simulation take to stop. */
     public FakeShutdowns shutdowns() {
         return shutdowns;
+    }
+
+    /** Returns the registries that all engines of this simulation reach. */
+    public FakeRegistry registry() {
+        return registry;
     }
 
     /** Gives every node, network and service a new version, without changing its spec. */

@@ -47,6 +47,9 @@ final class FakeTasks {
     /** How many restarts of its slot preceded a task, since the service was last updated. */
     static final String RESTARTS = "Restarts";
 
+    /** Stands for the registry credentials that the swarm keeps with a service's spec, and gives to its tasks. */
+    static final String LOGIN = "Login";
+
     /** The process ID that every fake task reports. */
     private static final long TASK_PID = 4711;
 
@@ -114,6 +117,7 @@ final class FakeTasks {
         task.set("Spec", spec.path("TaskTemplate").deepCopy());
         task.set(ENDPOINT, spec.path(ENDPOINT) instanceof ObjectNode own ? own.deepCopy() : EngineJson.object());
         task.put(SPEC_VERSION, service.path(SPEC_VERSION).asInt(0));
+        service.optional(LOGIN).ifPresent(login -> task.set(LOGIN, login));
         if (ServiceMode.of(spec).isJob()) {
             task.set("JobIteration", FakeJobs.iterationOf(service).deepCopy());
         }
@@ -169,7 +173,12 @@ final class FakeTasks {
     }
 
     private String outcomeOf(JsonNode task) {
-        return isBuiltButNotLoaded(imageOf(task), nodeOf(task))
+        FakeEngine engine = engines.get(nodeOf(task));
+        return engine != null
+                        && !engine.images()
+                                .prepare(
+                                        new ImageName(imageOf(task)),
+                                        task.path(LOGIN).asInt(0))
                 ? "rejected"
                 : stateByImage.getOrDefault(imageOf(task), goalOf(task));
     }
@@ -293,13 +302,6 @@ final class FakeTasks {
 
     private static JsonNode withoutPlacement(JsonNode template) {
         return template instanceof ObjectNode object ? object.deepCopy().without("Placement") : template;
-    }
-
-    private boolean isBuiltButNotLoaded(String image, String node) {
-        FakeEngine engine = engines.get(node);
-        return new ImageName(image).isBuilt()
-                && engine != null
-                && !engine.images().names().contains(image);
     }
 
     private boolean isReady(String nodeId) {

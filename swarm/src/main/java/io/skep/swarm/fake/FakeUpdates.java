@@ -21,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeUpdates {
     private static final String STATUS = "UpdateStatus";
     private static final String PREVIOUS = "PreviousSpec";
+    private static final String PREVIOUS_LOGIN = "PreviousLogin";
 
     /** Holds the number of slots to update, and of the new tasks that have failed. */
     private static final String PROGRESS = "UpdateProgress";
@@ -52,14 +53,18 @@ final class FakeUpdates {
     static void setSpec(ObjectNode service, JsonNode spec) {
         service.set(PREVIOUS, service.path("Spec"));
         service.set("Spec", spec);
+        service.optional(FakeTasks.LOGIN).ifPresent(login -> service.set(PREVIOUS_LOGIN, login));
         service.put(FakeTasks.SPEC_VERSION, service.path(FakeTasks.SPEC_VERSION).asInt(0) + 1);
         service.remove(List.of(STATUS, PROGRESS));
         FakeJobs.startIteration(service);
     }
 
-    /** Exchanges a service's spec with its previous one. */
+    /** Exchanges a service's spec with its previous one, and with it the registry credentials. */
     static void rollBack(ObjectNode service, String message) {
+        Optional<JsonNode> login = service.optional(PREVIOUS_LOGIN);
         setSpec(service, service.path(PREVIOUS));
+        service.remove(FakeTasks.LOGIN);
+        login.ifPresent(previous -> service.set(FakeTasks.LOGIN, previous));
         service.putObject(STATUS).put("State", "rollback_started").put("Message", message);
     }
 

@@ -4,6 +4,8 @@ import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.simulated.Fate;
+import io.skep.swarm.fake.FakeRegistry;
+import io.skep.swarm.fake.FakeShutdowns;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -26,6 +28,16 @@ public final class SimulatedWorld extends SimulatedFleet implements Hosts, AutoC
         SimulatedWorld fleet = new SimulatedWorld(dataDirectory, clock, fate);
         fleet.open();
         return fleet;
+    }
+
+    /** Returns what decides how long tasks take to stop. */
+    public FakeShutdowns shutdowns() {
+        return engineSimulation().shutdowns();
+    }
+
+    /** Returns the registries that the hosts reach. */
+    public FakeRegistry registry() {
+        return engineSimulation().registry();
     }
 
     /** Keeps a host down until {@link #bringBack}, as after a power loss. Its machine still exists, and its tasks do not survive. */

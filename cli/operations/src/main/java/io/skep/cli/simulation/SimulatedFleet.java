@@ -17,7 +17,6 @@ import io.skep.provision.ProvisionTypes;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.simulated.SimulatedComputer;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.fake.FakeShutdowns;
 import io.skep.swarm.fake.FakeSwarm;
 import io.skep.swarm.fake.FakeSwarms;
 import io.skep.swarm.volume.copy.SimulatedVolumes;
@@ -133,9 +132,9 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         swarms.omitHardware();
     }
 
-    /** Returns what decides how long tasks take to stop. */
-    public FakeShutdowns shutdowns() {
-        return swarms.shutdowns();
+    /** Returns what the hosts' engines share. */
+    protected final FakeSwarms engineSimulation() {
+        return swarms;
     }
 
     /** Returns the names of the existing hosts, in creation order. */
