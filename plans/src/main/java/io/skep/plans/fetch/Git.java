@@ -2,6 +2,7 @@ package io.skep.plans.fetch;
 
 import io.skep.plans.core.config.source.GitSource;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GitWorkTree;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
@@ -28,10 +29,6 @@ final class Git {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int NOT_FOUND = 127;
 
-    /** Git sets these for its hooks. They would point every command at the user's own repository. */
-    private static final String REPOSITORY_VARIABLES =
-            "GIT_(DIR|WORK_TREE|COMMON_DIR|INDEX_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|NAMESPACE|PREFIX)";
-
     /** A commit gives the same files to every user, and leaves no process behind. */
     private static final List<String> SETTINGS = List.of(
             "core.autocrlf=false",
@@ -49,7 +46,7 @@ final class Git {
         this.source = source;
         this.directory = directory;
         this.environment = new HashMap<>(environment);
-        this.environment.keySet().removeIf(name -> name.matches(REPOSITORY_VARIABLES));
+        this.environment.keySet().removeIf(name -> name.matches(GitWorkTree.REPOSITORY_VARIABLES));
     }
 
     /**

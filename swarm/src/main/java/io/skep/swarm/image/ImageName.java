@@ -59,6 +59,11 @@ public record ImageName(String text) {
                 .toList();
     }
 
+    /** Returns this reference as a reader needs it when no other is shown beside it. */
+    public String brief() {
+        return brief(List.of(text)).getFirst();
+    }
+
     /** Returns the reference with the given digest, replacing any existing one. */
     public ImageName withDigest(String digest) {
         return new ImageName(withoutDigest().text + "@" + digest);
@@ -71,6 +76,11 @@ public record ImageName(String text) {
         boolean isHost = firstSegment.contains(".") || firstSegment.contains(":") || firstSegment.equals("localhost");
         boolean isDockerHub = firstSegment.equals("docker.io") || firstSegment.equals("index.docker.io");
         return isHost && !isDockerHub ? firstSegment : DOCKER_HUB;
+    }
+
+    /** Returns the registry's host and port, as {@code docker login} takes them. */
+    public String registry() {
+        return server().equals(DOCKER_HUB) ? "docker.io" : server();
     }
 
     /** Returns the Engine API path that looks up the image in its registry. */

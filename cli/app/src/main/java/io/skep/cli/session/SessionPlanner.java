@@ -114,7 +114,10 @@ public final class SessionPlanner {
             throws InterruptedException {
         PendingFiles.requireNone(session.dataDirectory());
         OperationContext context = session.operationContext(loaded.resolver());
-        PlanResult result = new PlanOperation(context).run(topology, options, session::keepRefresh);
+        PlanResult result;
+        try (CommitLookup commit = CommitLookup.start(session.skep(), options)) {
+            result = commit.addTo(new PlanOperation(context).run(topology, options, session::keepRefresh));
+        }
         priorOutputs = result.priorOutputs();
         List<Diagnostic> checkResults = new ArrayList<>(context.store().warnings());
         Optional<Plan> ofEmptyState = result.plan().filter(plan -> plan.serial() == 0 && plan.isEmpty());

@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.RefreshCache;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.diff.SecretMasking;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
@@ -23,6 +24,7 @@ import io.skep.plans.core.runtime.StopSignal;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
 import io.skep.plans.core.state.StateLock;
@@ -36,6 +38,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -394,7 +397,11 @@ public final class ApplyOperation {
                     deleted::contains,
                     resourcesAfterPlan());
             LateCheck.Watch watch = lateCheck.start(plan, view.desired(), view, refresh.cache());
-            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal, watch);
+            ReleaseOrigin origin = new ReleaseOrigin(
+                    plan.metadata().commit(),
+                    RunOrigin.userIn(context.environment()),
+                    context.clock().now().truncatedTo(ChronoUnit.SECONDS));
+            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, origin);
             boolean destroysEverything = plan.desired().isEmpty();
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),

@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
@@ -44,7 +45,8 @@ record StepContext(
         Supplier<String> detachedId,
         Consumer<Diagnostic> warnings,
         Predicate<Diagnostic> consent,
-        BiConsumer<Address, String> images)
+        BiConsumer<Address, String> images,
+        ReleaseOrigin origin)
         implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */

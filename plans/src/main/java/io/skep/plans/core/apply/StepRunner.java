@@ -2,6 +2,7 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.PartialResultException;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Deciding;
@@ -59,6 +60,7 @@ final class StepRunner {
     private final StoredJson json;
     private final StopSignal stopSignal;
     private final LateCheck.Watch watch;
+    private final ReleaseOrigin origin;
     private final List<Diagnostic> warnings = new CopyOnWriteArrayList<>();
 
     /** The outcome of a step. */
@@ -95,7 +97,8 @@ final class StepRunner {
             DeferredConditions conditions,
             StoredJson json,
             StopSignal stopSignal,
-            LateCheck.Watch watch) {
+            LateCheck.Watch watch,
+            ReleaseOrigin origin) {
         this.view = view;
         this.redactor = view.context().redactor();
         this.outputRedactor = redactor.withoutSecrets();
@@ -104,6 +107,7 @@ final class StepRunner {
         this.journalEntries = journalEntries;
         this.stopSignal = stopSignal;
         this.watch = watch;
+        this.origin = origin;
         this.json = json;
     }
 
@@ -182,7 +186,8 @@ final class StepRunner {
                 () -> detachedId(planned),
                 warnings::add,
                 watch::accepts,
-                journal::noteImage);
+                journal::noteImage,
+                origin);
         watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);

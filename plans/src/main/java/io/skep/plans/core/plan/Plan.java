@@ -12,6 +12,7 @@ import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.local.GitCommit;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -19,6 +20,7 @@ import io.skep.plans.warning.Acceptance;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
@@ -119,6 +121,15 @@ public record Plan(
 
     /** Returns a copy with further forecasts. */
     Plan withForecasts(Entries further) {
+        return withMetadata(metadata.withForecasts(further));
+    }
+
+    /** Returns a copy that was planned at a commit. */
+    public Plan withCommit(Optional<GitCommit> commit) {
+        return withMetadata(metadata.withCommit(commit));
+    }
+
+    private Plan withMetadata(PlanMetadata newMetadata) {
         return new Plan(
                 topology,
                 digest,
@@ -134,7 +145,7 @@ public record Plan(
                 variables,
                 warnings,
                 acceptances,
-                metadata.withForecasts(further));
+                newMetadata);
     }
 
     /** Returns the hosts that did not answer, and the changes that the plan leaves out. */

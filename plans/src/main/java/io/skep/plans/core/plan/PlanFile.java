@@ -144,11 +144,14 @@ public final class PlanFile {
     }
 
     /**
-     * Migrates a plan from format 9, whose warnings refused nothing. Such a plan does not say whether a hazard is new, so each one
+     * Migrates a plan from format 9, which named no commit and whose warnings refused nothing. Such a plan does not say whether a hazard is new, so each one
      * counts as new.
      */
     private static void addRefusals(ObjectNode plan) {
         replaceWarningsOfStoredSecrets(plan);
+        if (plan.path("terms") instanceof ObjectNode metadata) {
+            metadata.putNull("commit");
+        }
         if (plan.path("warnings") instanceof ArrayNode warnings) {
             // The plan's steps keep the unlock key themselves.
             warnings.removeIf(

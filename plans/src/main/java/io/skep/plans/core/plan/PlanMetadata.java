@@ -6,10 +6,12 @@ import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.local.GitCommit;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  *     holds the {@code ignore_changes} fields that the refresh was given, so that apply can repeat the same refresh.
  * @param moduleInputs the source and the arguments of each instance of a shipped module, by its path
  * @param omissions the hosts that did not answer, and the changes that the plan leaves out
+ * @param commit the commit at which the plan was made, if it changes a service
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,
@@ -37,7 +40,8 @@ public record PlanMetadata(
         Entries forecasts,
         Selection selection,
         SortedMap<String, Entries> moduleInputs,
-        Omissions omissions) {
+        Omissions omissions,
+        Optional<GitCommit> commit) {
 
     /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE = new PlanMetadata(
@@ -50,7 +54,8 @@ public record PlanMetadata(
             Entries.NONE,
             Selection.ALL,
             new TreeMap<>(),
-            Omissions.NONE);
+            Omissions.NONE,
+            Optional.empty());
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);
@@ -94,7 +99,8 @@ public record PlanMetadata(
                 forecasts,
                 Selection.ALL,
                 new TreeMap<>(),
-                Omissions.NONE);
+                Omissions.NONE,
+                Optional.empty());
     }
 
     PlanMetadata withForecasts(Entries further) {
@@ -108,7 +114,23 @@ public record PlanMetadata(
                 forecasts.overlaidWith(further),
                 selection,
                 moduleInputs,
-                omissions);
+                omissions,
+                commit);
+    }
+
+    PlanMetadata withCommit(Optional<GitCommit> planned) {
+        return new PlanMetadata(
+                mode,
+                refreshSkipped,
+                stateUpdates,
+                imports,
+                conditions,
+                checks,
+                forecasts,
+                selection,
+                moduleInputs,
+                omissions,
+                planned);
     }
 
     /** Returns the conditions of a resource. */

@@ -27,7 +27,7 @@ public record PlanResult(
         SortedMap<String, Value> priorOutputs,
         Topology topology,
         UnaryOperator<Value> values) {
-    PlanResult withPlan(Plan other) {
+    public PlanResult withPlan(Plan other) {
         return new PlanResult(Optional.of(other), diagnostics, failedConditions, priorOutputs, topology, values);
     }
 }

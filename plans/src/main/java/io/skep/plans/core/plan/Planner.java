@@ -300,7 +300,8 @@ public final class Planner {
                         .overlaidWith(rules.forecast(context)),
                 selection(inputs, draft.owners()),
                 ModuleInputs.toShow(topology.directives(), changePlanner::resolveKnown),
-                omissions);
+                omissions,
+                Optional.empty());
         if (diagnostics.hasErrors()) {
             return Optional.empty();
         }
@@ -344,7 +345,8 @@ public final class Planner {
                 ignoredFields(topology, moves, inputs),
                 PlanMetadata.Selection.ALL,
                 new TreeMap<>(),
-                omissions);
+                omissions,
+                Optional.empty());
         TreeSet<Address> movedOrImported = new TreeSet<>(metadata.moves().keySet());
         movedOrImported.addAll(imported.keySet());
         List<Change> noOps =

@@ -2,6 +2,8 @@ package io.skep.plans.core.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -13,14 +15,19 @@ import java.util.stream.Stream;
  */
 public record RunOrigin(String command, String user, String machine, String job, String version) {
 
-    /** Returns the origin of a command in this environment. In a pipeline, the user is whoever triggered the job. */
+    /** Returns the origin of a command in this environment. */
     public static RunOrigin of(String command, String machine, String version, Map<String, String> environment) {
-        String user = Stream.of("SKEP_ACTOR", "GITHUB_TRIGGERING_ACTOR", "GITHUB_ACTOR", "GITLAB_USER_LOGIN")
-                .map(name -> environment.getOrDefault(name, ""))
+        String user = userIn(name -> Optional.ofNullable(environment.get(name)));
+        return new RunOrigin(command, user, machine, jobUrl(environment), version);
+    }
+
+    /** Returns who runs skep. In a pipeline, that is the user who triggered the job. */
+    public static String userIn(Function<String, Optional<String>> environment) {
+        return Stream.of("SKEP_ACTOR", "GITHUB_TRIGGERING_ACTOR", "GITHUB_ACTOR", "GITLAB_USER_LOGIN")
+                .flatMap(name -> environment.apply(name).stream())
                 .filter(value -> !value.isBlank())
                 .findFirst()
                 .orElseGet(() -> System.getProperty("user.name", ""));
-        return new RunOrigin(command, user, machine, jobUrl(environment), version);
     }
 
     private static String jobUrl(Map<String, String> environment) {

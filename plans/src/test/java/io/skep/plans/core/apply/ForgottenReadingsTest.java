@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Hosts;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.apply.StepRunner.StepOutcome;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
@@ -29,8 +30,10 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,7 +179,8 @@ class ForgottenReadingsTest {
                     new DeferredConditions(plan.metadata(), view.deferredValues()),
                     new StoredJson(new SecretDigest(plan.lineage()), context.types()),
                     fixture.stopSignal,
-                    LateCheck.Watch.NONE);
+                    LateCheck.Watch.NONE,
+                    new ReleaseOrigin(Optional.empty(), "ann", Instant.EPOCH));
 
             read("before");
             StepOutcome outcome = runner.run(planned);

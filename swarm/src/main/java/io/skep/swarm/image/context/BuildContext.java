@@ -1,6 +1,7 @@
 package io.skep.swarm.image.context;
 
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.local.SkepFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package io.skep.swarm.image.context;
+package io.skep.plans.local;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,8 +8,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Recognizes skep's own files, which may hold secrets and are never part of a build context. */
-final class SkepFiles {
+/** Recognizes skep's own files, which may hold secrets and are neither part of a build context nor a change to commit. */
+public final class SkepFiles {
     /** The data directory, with the state and the private keys, and the variable files with their editors' backups. */
     private static final Pattern NAME = Pattern.compile("(?s)\\.skep|.*\\.skepvars([.~#].*)?");
 
@@ -22,12 +22,12 @@ final class SkepFiles {
 
     private SkepFiles() {}
 
-    static boolean isName(String name) {
+    public static boolean isName(String name) {
         return name.contains(".skep") && NAME.matcher(name).matches();
     }
 
     /** Returns whether skep has written a file, under whatever name the user chose. */
-    static boolean isStored(Path file) throws IOException {
+    public static boolean isStored(Path file) throws IOException {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
