@@ -65,6 +65,7 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
         DatabaseGuard.check(context, manager, address, ServiceSpec.of(options.spec()), existing, options.auth());
         ObjectNode document =
                 ServiceDocument.patch(EngineJson.object(), address, options.spec(), references, context.ownership());
+        WriterUpdate.guardData(document);
         WriterUpdate.awaitOtherWriters(context, WriterUpdate.withSpec(document), /* held= */ List.of());
         return ObjectOutputs.toStored(SwarmService.ID, manager.createService(document, options.auth()), name);
     }

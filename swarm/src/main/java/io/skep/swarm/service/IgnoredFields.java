@@ -14,6 +14,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
@@ -54,7 +55,8 @@ final class IgnoredFields {
      */
     static Entries forUpdate(Change.Update update, PlanContext context) {
         Lifecycle lifecycle = context.lifecycle(update.address());
-        TreeMap<String, Value> fields = new TreeMap<>(update.after().entries());
+        TreeMap<String, Value> fields =
+                new TreeMap<>(FailureAction.withDefault(update.after()).entries());
         fields.keySet().removeIf(name -> lifecycle.ignores(name) && !ALWAYS_SENT.contains(name));
         List<String> variables = lifecycle.ignoredPaths().stream()
                 .filter(path -> isVariable(path, update.after()))

@@ -34,6 +34,7 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
     /** Filters out the values that the swarm and the Docker CLI fill in for unset fields. */
     private static final NonDefaultValues NON_DEFAULTS = new NonDefaultValues(Map.of(
             "restart.delay", Values.text("5s"),
+            "update.failure_action", Values.text("pause"),
             "stop_grace_period", Values.text("10s"),
             "mount.bind.propagation", Values.text("rprivate"),
             "isolation", Values.text("default")));

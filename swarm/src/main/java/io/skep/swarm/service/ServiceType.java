@@ -43,8 +43,10 @@ import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.PlannedRelease;
 import io.skep.swarm.service.release.ReleaseMark;
 import io.skep.swarm.service.release.RollBackService;
+import io.skep.swarm.service.rollout.AwaitRelease;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
 import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
@@ -185,10 +187,11 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         List<Difference> revised = new ArrayList<>(differences);
+        revised.removeIf(FailureAction::returnsToDefault);
         // A Compose file's pull_policy sets resolve_image. Earlier releases of skep ignored pull_policy, so a stack
         // that they deployed can differ in resolve_image alone. The swarm does not store that attribute, so the service
         // needs no update.
-        if (differences.stream().allMatch(difference -> difference.path().equals("resolve_image"))
+        if (revised.stream().allMatch(difference -> difference.path().equals("resolve_image"))
                 && ServiceSpec.of(observed).isInStack()) {
             revised.clear();
         }
@@ -328,9 +331,12 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 RemovedFields.of(update.differences()),
                 PlannedRelease.plan(update, context)));
         if (!isScheduled(after)) {
-            steps.add(new ConvergeService(
-                    address,
-                    context.lifecycle(address).ignores("replicas") ? after.with("replicas", Value.NOTHING) : after));
+            Entries awaited =
+                    context.lifecycle(address).ignores("replicas") ? after.with("replicas", Value.NOTHING) : after;
+            steps.add(
+                    ServiceUpdate.canGoBack(update, context)
+                            ? new AwaitRelease(address, awaited)
+                            : new ConvergeService(address, awaited));
         }
         if (ImageType.isUsedBy(after)) {
             steps.add(new PruneImages(
@@ -366,6 +372,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("CreateService", CreateService.class),
                 Map.entry("UpdateService", UpdateService.class),
                 Map.entry("ConvergeService", ConvergeService.class),
+                Map.entry("AwaitRelease", AwaitRelease.class),
                 Map.entry("AwaitScheduledRun", AwaitScheduledRun.class),
                 Map.entry("RespreadService", RespreadService.class),
                 Map.entry("RestartService", RestartService.class),

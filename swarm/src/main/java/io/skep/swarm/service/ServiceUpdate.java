@@ -43,6 +43,13 @@ public record ServiceUpdate(Address address, Optional<Entries> before, Change ch
         return !taskAttributes(update).stream().allMatch(ServiceSchema::isPlacement);
     }
 
+    /** Returns whether an update gives lasting tasks another spec, or goes on with one that has. Scaling does neither. */
+    static boolean canGoBack(Change.Update update, PlanContext context) {
+        return !ServiceSpec.of(update.after()).mode().isJob()
+                && (!taskAttributes(update).isEmpty()
+                        || Unfinished.in(context).names().contains(ObjectNames.dockerName(update.address())));
+    }
+
     private static List<String> taskAttributes(Change.Update update) {
         return update.differences().stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])

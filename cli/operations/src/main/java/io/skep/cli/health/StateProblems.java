@@ -74,7 +74,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                         "apply",
                         Subject.of(address),
                         "The release of " + service.name() + " failed",
-                        service.updateState().equals("rollback_completed") ? "Swarm rolled it back" : "",
+                        service.updateState().equals("rollback_completed") ? "it was rolled back" : "",
                         afterFailedRelease(service, releases.rollbackOffer(address))))
                 .orElseGet(() -> Problem.error(
                         "apply",

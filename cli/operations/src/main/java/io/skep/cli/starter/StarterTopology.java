@@ -150,11 +150,9 @@ final class StarterTopology {
                 # Each host keeps the images that it could need, so a service can move there while the registry is down.
                 keep_image = true
 
-                # A release that crashes is rolled back.
                 # A service without data starts its new container before it stops the old one.
                 update {
                 order = "start-first"
-                failure_action = "rollback"
                 }
                 }
                 """;

@@ -4,6 +4,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import tools.jackson.databind.JsonNode;
 public record SwarmService(JsonNode json) implements SwarmObject {
     /** The name of the output that holds the ID. */
     public static final String ID = "service_id";
+
+    /** How long Swarm watches a new task if the service does not say. */
+    public static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
 
     /** Returns all services of the swarm, managed or not, except the temporary ones of {@link OneOff} commands. */
     public static List<SwarmService> list(EngineReader manager) throws RemoteException, InterruptedException {
@@ -151,6 +155,21 @@ public record SwarmService(JsonNode json) implements SwarmObject {
         return spec().at("/UpdateConfig/Parallelism").asLong(1);
     }
 
+    /** Returns how long Swarm waits after each task of the update or rollback that it carries out, including the last. */
+    public Duration rolloutDelay() {
+        return Duration.ofNanos(rolloutConfig().path("Delay").asLong(0));
+    }
+
+    /** Returns how long Swarm watches the tasks after the last delay, before it calls that rollout complete. */
+    public Duration rolloutWatch() {
+        Duration monitor = Duration.ofNanos(rolloutConfig().path("Monitor").asLong(DEFAULT_MONITOR.toNanos()));
+        return monitor.compareTo(rolloutDelay()) > 0 ? monitor : rolloutDelay().plusSeconds(1);
+    }
+
+    private JsonNode rolloutConfig() {
+        return spec().path(isRolledBack() ? "RollbackConfig" : "UpdateConfig");
+    }
+
     /** Returns the state of the last rolling update, or an empty string if there was none. */
     public String updateState() {
         return json.at("/UpdateStatus/State").asString("");
@@ -163,6 +182,11 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     /** Returns whether the swarm is carrying out an update or a rollback. */
     public boolean isUpdateInProgress() {
         return Set.of("updating", "rollback_started").contains(updateState());
+    }
+
+    /** Returns whether the last update is being rolled back or has been, so that the service has its earlier spec. */
+    public boolean isRolledBack() {
+        return updateState().startsWith("rollback");
     }
 
     /** Returns whether the last update or rollback was paused, leaving the tasks partly updated. */

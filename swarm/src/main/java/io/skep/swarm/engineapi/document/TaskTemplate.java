@@ -44,6 +44,12 @@ public record TaskTemplate(JsonNode json) {
                 json.at("/ContainerSpec/Healthcheck/StartPeriod").asLong(0));
     }
 
+    /** Returns how long the template lets a healthy task take to pass its first check: the start period, and one more interval. */
+    public Duration timeToHealthy() {
+        return startPeriod()
+                .plusNanos(json.at("/ContainerSpec/Healthcheck/Interval").asLong(0));
+    }
+
     public Duration stopGracePeriod() {
         return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(DEFAULT_GRACE_PERIOD.toNanos()));
     }

@@ -68,17 +68,26 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         try {
-            await(context, serviceInFirstRun(context));
+            awaitWatchingFirstRun(context);
             return Entries.NONE;
         } catch (ConvergenceException failure) {
-            ServiceSpec desired = ServiceSpec.of(context.resolve(spec));
-            if (desired.mode().isJob()) {
-                throw failure;
-            }
-            List<NextStep> steps = new ArrayList<>(failure.nextSteps().isEmpty() ? List.of(FIX) : failure.nextSteps());
-            steps.add(releaseAdvice(context, desired));
-            throw failure.advising(steps);
+            throw withAdvice(context, failure);
         }
+    }
+
+    void awaitWatchingFirstRun(ApplyContext context) throws RemoteException, InterruptedException {
+        await(context, serviceInFirstRun(context));
+    }
+
+    /** Returns a failure with advice on what is serving now. */
+    RemoteException withAdvice(ApplyContext context, ConvergenceException failure) throws InterruptedException {
+        ServiceSpec desired = ServiceSpec.of(context.resolve(spec));
+        if (desired.mode().isJob()) {
+            return failure;
+        }
+        List<NextStep> steps = new ArrayList<>(failure.nextSteps().isEmpty() ? List.of(FIX) : failure.nextSteps());
+        steps.add(releaseAdvice(context, desired));
+        return failure.advising(steps);
     }
 
     /** Returns the service if this rollout shows whether it {@linkplain OneShot runs once}. */
@@ -131,20 +140,12 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         for (; ; reading = nextInTurn(poll)) {
             RolloutSnapshot snapshot = reading.snapshot();
             SwarmService running = reading.service();
-            if (WriterUpdate.isRolledBackToStop(running)) {
-                monitor = rollBack(context, poll);
-                continue;
-            }
-            if (snapshot.runningTasks().size() < snapshot.desiredCount()
-                    && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
-                monitor.restartTimeLimits(context.now());
-            }
             Optional<SwarmTask> succeeded = FirstRun.succeededTask(snapshot);
             if (inFirstRun.isPresent() && succeeded.isPresent()) {
                 FirstRun.complete(context, inFirstRun.get(), succeeded.get());
                 return;
             }
-            switch (monitor.evaluate(snapshot, context.now())) {
+            switch (evaluate(context, monitor, oldTasks, snapshot)) {
                 case RolloutStatus.Converged() -> {
                     monitor.crashWarning().ifPresent(crashes -> context.warnNow(WORKLOAD_DISRUPTED, crashes));
                     inFirstRun.ifPresent(service -> FirstRun.noteStillRunning(context, service));
@@ -157,8 +158,6 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                     ConnectivityCheck.check(context, address, desired, snapshot);
                     return;
                 }
-                case RolloutStatus.Failed _
-                when WriterUpdate.owesRollback(running) -> monitor = rollBack(context, poll);
                 case RolloutStatus.Failed failed -> {
                     ConvergenceException failure = RolloutFailure.of(context, dockerName(), failed);
                     if (monitor.hasStalledTask()) {
@@ -177,11 +176,27 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    /** Carries out the failure action {@code rollback} for a service that was stopped for its update, and returns a monitor for that. */
-    private RolloutMonitor rollBack(ApplyContext context, ManagerPoll<Reading> poll)
-            throws RemoteException, InterruptedException {
-        Managers.execute(context, manager -> update(context, manager).rollBack());
-        return monitorFrom(context, nextInTurn(poll));
+    /** Waits for the rollback that has begun, and returns whether the earlier release then runs. */
+    boolean awaitRollback(ApplyContext context) throws RemoteException, InterruptedException {
+        ServiceSpec desired = ServiceSpec.of(context.resolve(spec));
+        ManagerPoll<Reading> poll = new ManagerPoll<>(context, manager -> read(context, manager, desired));
+        Reading reading = nextInTurn(poll);
+        RolloutMonitor monitor = monitorFrom(context, reading);
+        GraceWait failedTasks = new GraceWait(context);
+        while (evaluate(context, monitor, failedTasks, reading.snapshot()) instanceof RolloutStatus.InProgress) {
+            context.sleep(monitor.pollDelay(context.now()));
+            reading = nextInTurn(poll);
+        }
+        return reading.snapshot().updateState().equals("rollback_completed") && monitor.allTasksRun();
+    }
+
+    private RolloutStatus evaluate(
+            ApplyContext context, RolloutMonitor monitor, GraceWait oldTasks, RolloutSnapshot snapshot) {
+        if (snapshot.runningTasks().size() < snapshot.desiredCount()
+                && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
+            monitor.restartTimeLimits(context.now());
+        }
+        return monitor.evaluate(snapshot, context.now());
     }
 
     private RolloutMonitor monitorFrom(ApplyContext context, Reading first) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ final class RolloutMonitor {
 
     private long maxReadyCount = -1;
     private boolean allTasksRun;
+    private boolean rollingBack;
 
     /**
      * Creates a monitor.
@@ -128,6 +130,11 @@ final class RolloutMonitor {
         // A paused update stays "paused" even if its tasks start later, so it fails only if tasks are missing.
         if (state.equals("rollback_paused") || (state.equals("paused") && !allTasksRun)) {
             return updateFailure(snapshot, "paused");
+        }
+        if (state.equals("rollback_started") && !rollingBack) {
+            // From here on, the tasks that count are those of the earlier spec.
+            rollingBack = true;
+            maxReadyCount = -1;
         }
         if (readyCount(snapshot) > maxReadyCount) {
             maxReadyCount = readyCount(snapshot);
@@ -190,7 +197,7 @@ final class RolloutMonitor {
             lastProgress = now;
         }
         boolean stillStarting = !Collections.disjoint(starting, rolledBackTaskIds);
-        boolean timedOut = hasStalledTask() || now.isAfter(lastProgress.plus(progressTimeout));
+        boolean timedOut = hasStalledTask() || now.isAfter(deadline(snapshot));
         return stillStarting && !timedOut ? new RolloutStatus.InProgress() : updateFailure(snapshot, "rolled-back");
     }
 
@@ -251,12 +258,27 @@ final class RolloutMonitor {
         if (unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)))) {
             return failure(snapshot, "no-node", "no node can run its tasks");
         }
-        return now.isAfter(lastProgress.plus(progressTimeout))
+        return now.isAfter(deadline(snapshot))
                 ? failure(
                         snapshot,
                         defaultOutcome(),
                         "it made no progress for " + Durations.format(progressTimeout.toNanos()))
                 : new RolloutStatus.InProgress();
+    }
+
+    /** The time that the service's own settings prescribe does not count as time without progress. */
+    private Instant deadline(RolloutSnapshot snapshot) {
+        Duration startTime = snapshot.tasks().stream()
+                .filter(RolloutMonitor::isStarting)
+                .map(task -> task.template().timeToHealthy())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        return lastProgress.plus(progressTimeout).plus(snapshot.idleTime()).plus(startTime);
+    }
+
+    /** Returns whether the last snapshot had as many ready tasks as the service wants. */
+    boolean allTasksRun() {
+        return allTasksRun;
     }
 
     private void recordTask(RolloutSnapshot snapshot, SwarmTask task, Instant now) {

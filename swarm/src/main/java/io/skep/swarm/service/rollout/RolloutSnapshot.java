@@ -11,6 +11,7 @@ import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  * @param stopping the tasks that an update has told to stop, and that are using a long grace period
  * @param updateState the state of the rolling update, or an empty string if there is none
  * @param updateMessage the swarm's status message for that update
+ * @param idleTime how long Swarm may now do nothing by the service's own {@code delay} and {@code monitor}
  * @param hostnames the hosts' names by node ID
  */
 record RolloutSnapshot(
@@ -36,6 +38,7 @@ record RolloutSnapshot(
         List<SwarmTask> stopping,
         String updateState,
         String updateMessage,
+        Duration idleTime,
         Map<String, String> hostnames) {
 
     RolloutSnapshot {
@@ -52,7 +55,9 @@ record RolloutSnapshot(
         nodes.forEach(node -> hostnames.put(node.id(), NodeOutputs.nameOf(context, node)));
         long desiredCount = spec.mode().isGlobal()
                 ? nodes.stream().filter(Placement.of(service)::isEligible).count()
-                : replicas.or(service::replicas).orElseGet(service::totalCompletions);
+                : replicas.filter(_ -> !service.isRolledBack())
+                        .or(service::replicas)
+                        .orElseGet(service::totalCompletions);
 
         String id = service.id();
         List<SwarmTask> current =
@@ -76,7 +81,17 @@ record RolloutSnapshot(
                 stopping,
                 service.updateState(),
                 service.updateMessage(),
+                idleTime(
+                        service,
+                        current.stream().filter(SwarmTask::runsAsDesired).count() >= desiredCount),
                 hostnames);
+    }
+
+    private static Duration idleTime(SwarmService service, boolean allTasksRun) {
+        if (!service.isUpdateInProgress()) {
+            return Duration.ZERO;
+        }
+        return service.rolloutDelay().plus(allTasksRun ? service.rolloutWatch() : Duration.ZERO);
     }
 
     /** Returns the tasks that are running and are meant to keep running. */

@@ -19,7 +19,6 @@ import io.skep.swarm.engineapi.document.ServiceMode;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
  * fields that skep does not know survive an update. Stateless.
  */
 public final class ServiceDocument {
-
-    private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
 
     private ServiceDocument() {}
 
@@ -66,6 +63,7 @@ public final class ServiceDocument {
             ObjectNode current, Address address, Entries spec, ServiceReferences references, Ownership ownership) {
         current.put("Name", ObjectNames.dockerName(address));
         OneShot.restoreReplica(current);
+        FailureAction.restore(current);
         OwnerLabels.write(current.withObjectProperty("Labels"), ownership, address, spec);
         ObjectNode task = current.withObjectProperty("TaskTemplate");
         JsonNode formerTask = task.deepCopy();
@@ -110,6 +108,7 @@ public final class ServiceDocument {
         ObservedValues values = new ObservedValues();
         JsonNode spec = ScheduleMapper.read(service.path("Spec"), ServiceSpec.of(reference), values)
                 .deepCopy();
+        FailureAction.restore(spec);
         JsonNode task = spec.path("TaskTemplate");
         SwarmTemplates.unescape(task.path("ContainerSpec"));
         ContainerMapper.read(task.path("ContainerSpec"), reference, values);
@@ -212,6 +211,7 @@ public final class ServiceDocument {
     }
 
     private static void writeRollout(ObjectNode service, Entries spec, String name, String field) {
+        boolean isNew = !service.has(field);
         new DocumentWriter(spec, service)
                 .block(
                         name,
@@ -222,6 +222,10 @@ public final class ServiceDocument {
                                 .nanos("monitor", "Monitor")
                                 .text("order", "Order")
                                 .decimal("max_failure_ratio", "MaxFailureRatio"));
+        if (isNew && service.path(field) instanceof ObjectNode rollout && !rollout.has("Parallelism")) {
+            // These are Swarm's defaults without the object. Within it, no parallelism means all tasks at once.
+            rollout.put("Parallelism", 1).put("MaxFailureRatio", 0).put("Order", "stop-first");
+        }
         // The engine omits periods of zero. With them, an unchanged spec would be sent again, and disturb a rollout
         // that still runs.
         for (String period : List.of("Delay", "Monitor")) {
@@ -253,7 +257,7 @@ public final class ServiceDocument {
      */
     private static Value monitor(long nanos, Entries reference) {
         boolean omitted = nanos == 0 && Durations.nanos(reference, "monitor").orElse(-1L) != 0;
-        return Durations.toValue(omitted ? DEFAULT_MONITOR.toNanos() : nanos, reference, "monitor");
+        return Durations.toValue(omitted ? SwarmService.DEFAULT_MONITOR.toNanos() : nanos, reference, "monitor");
     }
 
     private static BigDecimal ratio(JsonNode node) {

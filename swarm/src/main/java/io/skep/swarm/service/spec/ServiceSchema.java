@@ -93,6 +93,15 @@ public final class ServiceSchema {
             defaulted(
                     "options", new Type.MapOf(TEXT, /* shared= */ false), Entries.NONE, "Options of the log driver."));
 
+    /** Its default is that of {@link FailureAction}. */
+    private static final Attribute UPDATE_FAILURE = optional(
+            "failure_action",
+            oneOf("pause", "continue", "rollback"),
+            "What to do when the update fails. Default: \"rollback\".");
+
+    private static final Attribute ROLLBACK_FAILURE = defaulted(
+            "failure_action", oneOf("pause", "continue"), Values.text("pause"), "What to do when tasks fail.");
+
     /** An attribute of the {@code service} and {@code stack} blocks that is no part of a service's planned spec. */
     public static final String KEEP_IMAGE = "keep_image";
 
@@ -149,13 +158,8 @@ public final class ServiceSchema {
             .withBlock("network", /* required= */ false, /* repeated= */ true, NETWORK)
             .withBlock("secret", /* required= */ false, /* repeated= */ true, SECRET_FILE)
             .withBlock("config", /* required= */ false, /* repeated= */ true, fileSchema(Kinds.CONFIG, "/NAME"))
-            .withBlock(
-                    "update",
-                    /* required= */ false,
-                    /* repeated= */ false,
-                    rolloutSchema("5s", "pause", "continue", "rollback"))
-            .withBlock(
-                    "rollback", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", "pause", "continue"))
+            .withBlock("update", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", UPDATE_FAILURE))
+            .withBlock("rollback", /* required= */ false, /* repeated= */ false, rolloutSchema("5s", ROLLBACK_FAILURE))
             .withBlock("restart", /* required= */ false, /* repeated= */ false, RESTART)
             .withBlock(
                     "health",
@@ -206,7 +210,7 @@ public final class ServiceSchema {
      * The {@code update} block of a stack. It monitors for longer than Swarm does, because many Compose files have no health
      * check, and an application may need some seconds to find out that it cannot run.
      */
-    public static final Schema STACK_UPDATE = rolloutSchema("30s", "pause", "continue", "rollback");
+    public static final Schema STACK_UPDATE = rolloutSchema("30s", UPDATE_FAILURE);
 
     /** The attributes that only tell skep what to do. The swarm does not store them. */
     static final List<String> NOT_STORED = List.of(Ping.BLOCK, "wait", "resolve_image", "registry_auth");
@@ -258,11 +262,11 @@ public final class ServiceSchema {
         return Schema.EMPTY.withAttributes(FIELDS.attributesOf(block));
     }
 
-    private static Schema rolloutSchema(String monitor, String... actions) {
+    private static Schema rolloutSchema(String monitor, Attribute failureAction) {
         List<Attribute> attributes = List.of(
                 defaulted("parallelism", INTEGER, Values.number(1), "How many tasks to update at once; 0 for all."),
                 defaulted("delay", DURATION, Values.text("0s"), "The delay between batches of tasks."),
-                defaulted("failure_action", oneOf(actions), Values.text("pause"), "What to do when tasks fail."),
+                failureAction,
                 defaulted(
                         "monitor", DURATION, Values.text(monitor), "How long each new task is monitored for failure."),
                 defaulted(

@@ -14,11 +14,13 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.task.GracePeriods;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -54,8 +56,8 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
     public boolean send(
             BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> forceSend, RegistryAuth auth, boolean keepsTasks)
             throws RemoteException, InterruptedException {
-        BinaryOperator<ObjectNode> starting = (current, spec) -> patch.apply(
-                (ObjectNode) StoppedSpec.asStarted(new SwarmService(current)).json(), StoppedSpec.start(spec));
+        BinaryOperator<ObjectNode> starting = (current, spec) -> guardData(patch.apply(
+                (ObjectNode) StoppedSpec.asStarted(new SwarmService(current)).json(), StoppedSpec.start(spec)));
         SwarmService after = withSpec(starting.apply(
                 (ObjectNode) service.json(), (ObjectNode) service.spec().deepCopy()));
         boolean stops = !StoppedSpec.isStopped(service) && needsStop(after, keepsTasks);
@@ -80,6 +82,23 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
         }
     }
 
+    /**
+     * Modifies a spec so that Swarm never rolls back a service that writes to a volume. It would not wait for a slow task, and
+     * would start an earlier image on files that it cannot use.
+     */
+    public static ObjectNode guardData(ObjectNode spec) {
+        TaskTemplate template = TaskTemplate.of(spec);
+        boolean writesData = !SoleWriter.written(template).isEmpty()
+                || template.mounts().stream()
+                        .anyMatch(mount -> !mount.readOnly()
+                                && !mount.source().isEmpty()
+                                && Set.of("volume", "cluster").contains(mount.type()));
+        if (writesData) {
+            FailureAction.leaveToSkep(spec);
+        }
+        return spec;
+    }
+
     private boolean needsStop(SwarmService after, boolean keepsTasks) throws RemoteException, InterruptedException {
         if (SoleWriter.exclusive(after).isEmpty()
                 || after.startsFirst()
@@ -95,12 +114,9 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
                 : SwarmTask.upToDate(manager, service.id()).stream()
                         .map(SwarmTask::id)
                         .collect(Collectors.toSet());
-        // If one of several new tasks fails, Swarm's rollback stops the others.
-        boolean mayUndoSlowly =
-                replacesTasks && rollsBack(after) && after.replicas().orElse(2L) > 1 && isSlow(after.template());
         return SwarmTask.ofService(manager, service.id()).stream()
                 .filter(task -> !task.hasEnded() && !task.nodeId().isEmpty() && !staying.contains(task.id()))
-                .anyMatch(task -> mayUndoSlowly || isSlow(task.template()));
+                .anyMatch(task -> isSlow(task.template()));
     }
 
     private static boolean isSlow(TaskTemplate template) {
@@ -146,43 +162,38 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
                         .toList());
     }
 
-    /** Returns whether Swarm has answered a failed update by going back to the stopped spec. */
-    public static boolean isRolledBackToStop(SwarmService service) {
-        return StoppedSpec.isStopped(service) && service.updateState().startsWith("rollback");
-    }
-
-    /** Returns whether only skep can carry out the failure action, because Swarm takes the start of a global service for no update. */
-    public static boolean owesRollback(SwarmService service) {
-        return service.mode().isGlobal() && rollsBack(service) && wasStopped(service);
-    }
-
     /** Returns whether the service's previous spec is a stopped one. */
     public static boolean wasStopped(SwarmService service) {
         return StoppedSpec.isStopped(service.json().path("PreviousSpec"));
     }
 
-    private static boolean rollsBack(SwarmService service) {
-        return service.spec().at("/UpdateConfig/FailureAction").asString("").equals("rollback");
-    }
-
-    /** Starts the release that ran before the stop, and leaves the service with the status of an update that Swarm has rolled back. */
+    /** Returns to a {@link PreviousSpec}, and leaves the service with the status of an update that Swarm rolls back. */
     @WithoutEffect("It is the failure action of an update, whose own step has declared the restart.")
-    public boolean rollBack() throws RemoteException, InterruptedException {
-        JsonNode earlier =
-                StoppedSpec.isStopped(service) ? service.spec() : service.json().path("PreviousSpec");
-        send(_ -> StoppedSpec.start((ObjectNode) earlier.deepCopy()));
+    public boolean rollBack(SwarmService previous) throws RemoteException, InterruptedException {
+        ApiPath rollback = updatePath().with("rollback", "previous");
+        if (EngineJson.isEquivalent(previous.spec(), service.json().path("PreviousSpec"))
+                && !needsStop(previous, /* keepsTasks= */ false)) {
+            if (!SoleWriter.exclusive(previous).isEmpty()) {
+                awaitTasks(SwarmTask::isUnwanted);
+            }
+            // Swarm may have begun its own rollback meanwhile, which another would undo.
+            Predicate<ObjectNode> isNeeded = current -> !new SwarmService(current).isRolledBack();
+            return manager.updateSpec(path(), rollback, (_, spec) -> spec, isNeeded, RegistryAuth.NONE);
+        }
+        send(_ -> (ObjectNode) previous.spec().deepCopy());
         // Swarm never completes the rollback of a global service that has no task yet, and does not wait for one that
         // it has.
         context.poll(
                 ORCHESTRATOR_TIMEOUT,
                 "Service " + service.name() + " did not get a task of its earlier release",
                 () -> SwarmTask.upToDate(manager, service.id()),
-                tasks -> tasks.stream()
-                        .anyMatch(task -> task.isUnschedulable()
-                                || !Set.of("new", "pending").contains(task.state())),
+                tasks -> previous.replicas().equals(Optional.of(0L))
+                        || tasks.stream()
+                                .anyMatch(task -> task.isUnschedulable()
+                                        || !Set.of("new", "pending").contains(task.state())),
                 SwarmTask::describe);
         forgetStop();
-        return resend(updatePath().with("rollback", "previous"));
+        return resend(rollback);
     }
 
     /** Makes the present spec the previous one too, so that {@code docker service rollback} cannot stop the service. */

@@ -4,6 +4,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.Map;
@@ -41,7 +42,10 @@ record ServiceDefaults(StackSpec stack, Mapping definition) {
         }
         ServiceSpec service = ServiceSpec.of(body);
         if (runsOnce(service)) {
-            return body;
+            // Of these settings, skep itself would act on the failure action.
+            boolean stays = !service.mode().isJob() && !FailureAction.goesBack(Entries.NONE.with("update", defaults));
+            Entries action = Entries.NONE.with("failure_action", defaults.get("failure_action"));
+            return stays ? body.with("update", action.overlaidWith(Values.entriesOf(body, "update"))) : body;
         }
         Entries fitting = canRunTwice(service) ? defaults : defaults.with("order", Values.text("stop-first"));
         return body.with("update", fitting.overlaidWith(setInFile(body)));

@@ -14,6 +14,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
+import io.skep.swarm.service.rollout.AwaitRelease;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
@@ -54,7 +55,9 @@ public final class BindSourcesAroundServices implements OrderRule {
             for (Node node : graph.steps(service)) {
                 if (node.step() instanceof CreateService || node.step() instanceof UpdateService) {
                     starts.put(node, sources(context.spec(service).orElse(Entries.NONE)));
-                } else if (node.removesService() || node.step() instanceof ConvergeService) {
+                } else if (node.removesService()
+                        || node.step() instanceof ConvergeService
+                        || node.step() instanceof AwaitRelease) {
                     stops.put(node, formerSources(context, service));
                 }
             }

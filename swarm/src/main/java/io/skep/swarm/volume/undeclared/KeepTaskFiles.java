@@ -32,13 +32,10 @@ import io.skep.swarm.service.mount.TaskFiles;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceSpec;
-import io.skep.swarm.service.writer.StoppedSpec;
 import io.skep.swarm.service.writer.WriterUpdate;
 import io.skep.swarm.volume.copy.VolumeCopy;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes the anonymous volumes of a service's only task its {@link KeptVolumes}. Nothing is copied. Each volume gets a keeper and a
@@ -107,7 +104,6 @@ public record KeepTaskFiles(Address address, Address host, Entries volumes) impl
         for (String volume : kept.byPath().values()) {
             hold(context, volume);
         }
-        SwarmService before = Managers.execute(context, manager -> SwarmService.require(manager, dockerName()));
         Managers.execute(context, manager -> mount(context, manager, kept));
         try {
             SwarmService after = Managers.execute(context, manager -> SwarmService.require(manager, dockerName()));
@@ -116,11 +112,6 @@ public record KeepTaskFiles(Address address, Address host, Entries volumes) impl
         } catch (ConvergenceException failure) {
             // The next step may be the repair, and it waits for the service anyway.
             context.progress("the files are kept, but the service did not come up: " + failure.getMessage());
-        }
-        if (rollsBack(StoppedSpec.asStarted(before).spec())) {
-            Managers.execute(
-                    context,
-                    manager -> manager.updateService(before.id(), spec -> withFailureAction(spec, "rollback")));
         }
         return Entries.NONE;
     }
@@ -151,16 +142,7 @@ public record KeepTaskFiles(Address address, Address host, Entries volumes) impl
                     .map(LocalVolumeSpec::constraint)
                     .filter(constraint -> !TaskTemplate.of(spec).constraints().contains(constraint))
                     .forEach(spec.withArray("/TaskTemplate/Placement/Constraints")::add);
-            return rollsBack(spec) ? withFailureAction(spec, "continue") : spec;
+            return spec;
         });
-    }
-
-    private static boolean rollsBack(JsonNode spec) {
-        return spec.at("/UpdateConfig/FailureAction").asString("").equals("rollback");
-    }
-
-    private static ObjectNode withFailureAction(ObjectNode spec, String action) {
-        spec.withObjectProperty("UpdateConfig").put("FailureAction", action);
-        return spec;
     }
 }

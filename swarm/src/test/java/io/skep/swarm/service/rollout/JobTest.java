@@ -16,6 +16,7 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.ServiceDocument;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ class JobTest {
 
     private static RolloutSnapshot snapshot(String state) {
         SwarmTask task = RolloutMonitorTest.task("t1", 1, state, "complete", "");
-        return new RolloutSnapshot(1, List.of(task), 0, List.of(), "", "", Map.of("n1", "a"));
+        return new RolloutSnapshot(1, List.of(task), 0, List.of(), "", "", Duration.ZERO, Map.of("n1", "a"));
     }
 
     private List<Step> create(Entries spec) {

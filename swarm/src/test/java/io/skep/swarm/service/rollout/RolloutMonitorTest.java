@@ -7,6 +7,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -263,7 +264,8 @@ class RolloutMonitorTest {
 
     @Test
     void a_stuck_update_counts_new_and_old_tasks_separately() {
-        RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, List.of(), "paused", "said so", Map.of());
+        RolloutSnapshot stuck =
+                new RolloutSnapshot(2, List.of(), 2, List.of(), "paused", "said so", Duration.ZERO, Map.of());
         assertThat(monitor(Set.of()).evaluate(stuck, START).toString())
                 .contains("0 of 2 updated tasks are running, plus 2 of the previous version");
     }
@@ -274,11 +276,13 @@ class RolloutMonitorTest {
     }
 
     private static RolloutSnapshot snapshot(long desired, SwarmTask... tasks) {
-        return new RolloutSnapshot(desired, List.of(tasks), 0, List.of(), "", "", Map.of("n1", "charlie"));
+        return new RolloutSnapshot(
+                desired, List.of(tasks), 0, List.of(), "", "", Duration.ZERO, Map.of("n1", "charlie"));
     }
 
     private static RolloutSnapshot updateSnapshot(String state, SwarmTask... tasks) {
-        return new RolloutSnapshot(1, List.of(tasks), 0, List.of(), state, "said so", Map.of("n1", "charlie"));
+        return new RolloutSnapshot(
+                1, List.of(tasks), 0, List.of(), state, "said so", Duration.ZERO, Map.of("n1", "charlie"));
     }
 
     private static SwarmTask runningTask(String id, int slot) {

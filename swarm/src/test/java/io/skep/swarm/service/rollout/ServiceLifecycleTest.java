@@ -20,9 +20,11 @@ import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.NonDefaultValues;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.spec.ServiceDocument;
+import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +98,13 @@ class ServiceLifecycleTest {
         assertThat(refresh(fleet, spec(3)).values().get("replicas")).isEqualTo(Values.number(7));
 
         fleet.context.run(update(spec(3), List.of()));
-        assertThat(refresh(fleet, spec(3)).values()).isEqualTo(spec(3));
+        assertThat(refresh(fleet, spec(3)).values()).isEqualTo(withFailureAction(spec(3), "rollback"));
+    }
+
+    /** Returns a spec with Swarm's default update settings, but for this action. */
+    private static Entries withFailureAction(Entries spec, String action) {
+        return NonDefaultValues.withDefaults(
+                ServiceSchema.SCHEMA, spec.with("update", Entries.NONE.with("failure_action", Values.text(action))));
     }
 
     @Test
@@ -132,7 +140,7 @@ class ServiceLifecycleTest {
     void resumes_a_paused_update_once_the_image_is_available() throws Exception {
         Fleet fleet = fleet();
         fleet.context.run(create(spec(2)));
-        Entries next = spec(2).with("image", Values.text("web:9"));
+        Entries next = withFailureAction(spec(2), "pause").with("image", Values.text("web:9"));
         fleet.swarmOf("a").lacks("web:9");
         assertThatThrownBy(() -> fleet.context.run(update(next, List.of())))
                 .hasMessageContaining("state paused")
@@ -220,7 +228,7 @@ class ServiceLifecycleTest {
         assertThat(fleet.engine("a").writes()).hasSize(writes);
         fleet.context.run(type.updateSteps(new Change.Update(WEB, spec(1), spec(2), List.of()), new FakePlanContext()));
         fleet.context.forget(WEB);
-        assertThat(refresh(fleet, spec(2)).values()).isEqualTo(spec(2));
+        assertThat(refresh(fleet, spec(2)).values()).isEqualTo(withFailureAction(spec(2), "rollback"));
     }
 
     @Test

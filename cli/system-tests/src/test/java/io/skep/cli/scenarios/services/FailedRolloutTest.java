@@ -71,7 +71,7 @@ class FailedRolloutTest {
     void a_start_first_update_that_old_tasks_block_finishes_with_stop_first() throws IOException {
         Fleet fleet = new Fleet(
                 directory,
-                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\"  failure_action = \"pause\" }  replicas = 3  max_per_node = 1 }");
         fleet.edit("web:1", "web:2");
         RunResult blocked = fleet.run("apply", "-auto-approve", "-accept=start-first-blocked");
         assertThat(blocked.exit()).isEqualTo(11);
@@ -92,7 +92,7 @@ class FailedRolloutTest {
     void going_back_from_an_update_that_found_no_node_keeps_the_old_tasks() throws IOException {
         Fleet fleet = new Fleet(
                 directory,
-                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 3  max_per_node = 1 }");
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\"  failure_action = \"pause\" }  replicas = 3  max_per_node = 1 }");
         fleet.edit("web:1", "web:2");
         assertThat(fleet.runExpecting(11, "apply", "-auto-approve", "-accept=start-first-blocked"))
                 .containsPattern("serves web:1\\S* with 3 of 3 tasks.* rollback web");
@@ -168,7 +168,7 @@ class FailedRolloutTest {
         Fleet fleet = new Fleet(directory, """
                 service "web" {
                   image = "web:1"
-                  update { order = "start-first" }
+                  update { order = "start-first"  failure_action = "pause" }
                   replicas = 3
                   max_per_node = 1
                   force_update = 2
@@ -203,7 +203,7 @@ class FailedRolloutTest {
     void a_plan_counts_the_task_that_a_failed_start_first_update_has_left() throws IOException {
         Fleet fleet = new Fleet(
                 directory,
-                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  replicas = 2  max_per_node = 1 }");
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\"  failure_action = \"pause\" }  replicas = 2  max_per_node = 1 }");
         fleet.swarm().lacks("web:2");
         fleet.edit("web:1", "web:2");
         assertThat(fleet.runSuccessfully("plan")).doesNotContain("has no capacity");

@@ -110,7 +110,7 @@ class StatusScreenTest extends FleetFixture {
 
         assertThat(unwrap(lastScreenOf(onTerminal("status"))))
                 .containsSubsequence(
-                        "Error: The release of shop_worker failed: Swarm rolled it back.",
+                        "Error: The release of shop_worker failed: it was rolled back.",
                         "Service shop_worker still runs ghcr.io/acme/worker:1.4",
                         "shop_web has the new release",
                         " logs shop_worker",
