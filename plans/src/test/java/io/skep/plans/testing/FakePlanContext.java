@@ -187,6 +187,11 @@ public final class FakePlanContext implements PlanContext {
     }
 
     @Override
+    public Optional<Entries> declaredSpec(Address address) {
+        return spec(address);
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return false;
     }

@@ -8,6 +8,8 @@ import io.skep.plans.text.value.Outline;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -206,5 +208,12 @@ public interface BlockType {
      */
     default boolean storesInClear(String path) {
         return false;
+    }
+
+    /** A block type whose resources note which files the whole topology is made from. */
+    interface NotingFiles {
+
+        /** Returns a resource of this kind with its note. Called once all blocks are evaluated. */
+        Resource withFilesRead(Resource resource, List<Path> read, Beside files);
     }
 }

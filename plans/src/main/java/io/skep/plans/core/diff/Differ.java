@@ -60,7 +60,8 @@ public final class Differ {
         return spec.with(ResourceState.OUTSIDE_VALUES, Value.NOTHING);
     }
 
-    boolean differ(Value desired, Value stored) {
+    /** Returns whether two values differ. A secret equals its content and its digest. */
+    public boolean differ(Value desired, Value stored) {
         return !equality.areEqual(new Type.Anything(), desired, stored);
     }
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public final class IgnoreChanges {
 
     /** The expression of an outdated secret, and the name under which it captures the original. Stored in plans and states. */
-    private static final String OUTDATED = "outdated_secret";
+    public static final String OUTDATED = "outdated_secret";
 
     private IgnoreChanges() {}
 

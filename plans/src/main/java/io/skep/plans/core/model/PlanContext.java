@@ -89,6 +89,9 @@ public interface PlanContext {
     /** Returns whether the topology has a resource, even if the plan leaves it out. */
     boolean isDeclared(Address address);
 
+    /** Returns the spec that the topology has for a resource, even if the plan leaves it out. */
+    Optional<Entries> declaredSpec(Address address);
+
     /** Returns whether a rule holds a resource as it is. The plan then treats it as unchanged, with its stored spec. */
     boolean isHeld(Address address);
 

@@ -231,6 +231,11 @@ public final class DefaultPlanContext implements PlanContext {
     }
 
     @Override
+    public Optional<Entries> declaredSpec(Address address) {
+        return inputs.desired(address).map(Resource::spec);
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return held.contains(address);
     }

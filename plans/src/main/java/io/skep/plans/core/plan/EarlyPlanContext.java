@@ -117,6 +117,11 @@ public record EarlyPlanContext(PlanIndex index) implements PlanContext {
     }
 
     @Override
+    public Optional<Entries> declaredSpec(Address address) {
+        return spec(address);
+    }
+
+    @Override
     public boolean isHeld(Address address) {
         return false;
     }

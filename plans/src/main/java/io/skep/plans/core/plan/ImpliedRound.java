@@ -45,6 +45,17 @@ final class ImpliedRound {
         return topology;
     }
 
+    /** Returns the revised topology, given the round that has refreshed the assumed one. */
+    Topology revise(Topology evaluated, Round assumed) throws InterruptedException {
+        PlannedImplication.Draft draft = new RoundDraft(assumed);
+        State moved = MovedResources.of(evaluated, state, context.types()).state();
+        Topology topology = evaluated;
+        for (PlannedImplication implication : implications) {
+            topology = implication.revise(topology, moved, draft);
+        }
+        return topology;
+    }
+
     /** Returns the completed topology, given the round that has refreshed the assumed one. */
     Topology complete(Topology evaluated, Round assumed) throws InterruptedException {
         PlannedImplication.Draft draft = new RoundDraft(assumed);

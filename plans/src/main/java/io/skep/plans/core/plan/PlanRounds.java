@@ -126,13 +126,21 @@ final class PlanRounds {
     }
 
     /** Adds what the refresh implies, which takes one more round unless the state has predicted it. */
-    private Round complete(Topology evaluated, Round assumed, ImpliedRound implied, Refresh refresh)
+    private Round complete(Topology evaluated, Round written, ImpliedRound implied, Refresh refresh)
             throws InterruptedException {
-        Topology topology = implied.complete(evaluated, assumed);
+        Topology revised = implied.revise(evaluated, written);
+        Round assumed = revised.resources().equals(evaluated.resources())
+                ? written
+                : refreshed(implied.assume(revised), implied, refresh);
+        Topology topology = implied.complete(revised, assumed);
         if (topology.resources().equals(assumed.topology().resources())
                 && topology.directives().equals(assumed.topology().directives())) {
             return new Round(topology, assumed.refresh(), assumed.decisions(), implied.diagnostics());
         }
+        return refreshed(topology, implied, refresh);
+    }
+
+    private Round refreshed(Topology topology, ImpliedRound implied, Refresh refresh) throws InterruptedException {
         Round round = new Round(topology, refresh.of(topology), new Decisions(), implied.diagnostics());
         if (round.involvesProviders()) {
             letProvidersDecide(round);

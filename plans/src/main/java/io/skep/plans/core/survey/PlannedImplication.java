@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import java.util.SortedMap;
@@ -14,6 +15,14 @@ import java.util.SortedMap;
  * <p>A plan refreshes the topology that {@link #assume} returns. It refreshes again only if {@link #addTo} returns another one.
  */
 public interface PlannedImplication {
+
+    /**
+     * Returns the topology that the plan is to reach in place of the written one, as after a rollback. Another one is refreshed
+     * anew, so that no {@link #addTo} sees changes that the plan does not make.
+     */
+    default Topology revise(Topology topology, State state, Draft draft) throws InterruptedException {
+        return topology;
+    }
 
     /** Returns what {@link #addTo} is likely to return, from the state alone. */
     default Topology assume(Topology topology, SortedMap<Address, ResourceState> state) {

@@ -44,6 +44,9 @@ public final class OwnerLabels {
     /** The label by which {@code docker stack} identifies the objects of a stack. */
     public static final String STACK = "com.docker.stack.namespace";
 
+    /** The label in which {@code docker stack} repeats a service's image as its file names it. */
+    public static final String STACK_IMAGE = "com.docker.stack.image";
+
     private static final String ALL_LABELS = "all_labels";
 
     private static final SpecReader<Removals> REMOVALS = SpecReader.of(Removals.class);

@@ -106,6 +106,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                         previous.<Value>map(last -> Values.text(last.text())).orElse(Value.NOTHING))
                 .with(ImageOutputs.BUILDER, Values.text(image.builder().id()))
                 .with(ImageOutputs.PRELOAD_DIGEST, Values.text(preloadDigest))
+                .with(BuiltCode.OUTPUT, BuiltCode.afterBuild(context, prior, name, revealed, files))
                 .with(ImageOutputs.REVISION, Values.number(revision))
                 .with(ImageSchema.CONTEXT_DIGEST, revealed.get(ImageSchema.CONTEXT_DIGEST))
                 .with(ImageSchema.PLATFORM, Values.text(requested.toString()));

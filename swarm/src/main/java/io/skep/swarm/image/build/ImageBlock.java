@@ -10,12 +10,14 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.Beside;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** The {@code image "name" { context = "./app" }} block. */
-public final class ImageBlock implements BlockType {
+public final class ImageBlock implements BlockType, BlockType.NotingFiles {
     /** A build secret is passed in an environment variable, which Linux limits to 128 KiB. */
     private static final int MAX_SECRET_SIZE = 100_000;
 
@@ -81,6 +83,12 @@ public final class ImageBlock implements BlockType {
         return List.of(
                 block.toResource(leftOut.isEmpty() ? body : body.with(ImageSchema.LEFT_OUT, Values.texts(leftOut)))
                         .dependingOn(buildEngine));
+    }
+
+    @Override
+    public Resource withFilesRead(Resource image, List<Path> read, Beside files) {
+        return image.withSpec(BuiltCode.withSettings(
+                image.spec(), LeftOutFiles.among(read, INPUTS.read(image.spec()).context(), files)));
     }
 
     private static void validateSecrets(EvaluatedBlock block, Value secrets) {

@@ -12,6 +12,7 @@ import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.trigger.Trigger;
@@ -161,8 +162,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
         if (search.source().isEmpty() && search.askedAllNodes()) {
             return new Observed.Absent(built.previous().isPresent() ? "its previous build" : "");
         }
-        Entries values =
-                target.spec().with(ImageSchema.CONTEXT_DIGEST, target.outputs().get(ImageSchema.CONTEXT_DIGEST));
+        Entries values = target.spec()
+                .with(ResourceState.OUTSIDE_VALUES, Value.NOTHING)
+                .with(ImageSchema.CONTEXT_DIGEST, target.outputs().get(ImageSchema.CONTEXT_DIGEST));
         if (target.desired()
                 .filter(spec -> !hasSameArchives(context, ImageSpec.of(spec), built))
                 .isPresent()) {
@@ -399,7 +401,9 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
                 .host()
                 .ifPresent(host -> steps.addAll(builderSetup.steps(
                         address, host, context.spec(host.engine()).orElse(Entries.NONE))));
-        steps.add(new BuildImage(address, spec, prior, ImageOutputs.of(prior).revisionAfter(context.change(address))));
+        Entries noted = BuiltCode.withSettings(
+                spec, BuiltCode.settingsIn(context.spec(address).orElse(spec)));
+        steps.add(new BuildImage(address, noted, prior, ImageOutputs.of(prior).revisionAfter(context.change(address))));
         return steps;
     }
 

@@ -16,9 +16,14 @@ final class LeftOutFiles {
 
     /** Returns their paths, relative to the context. */
     static List<String> in(String context, Beside files) {
+        return among(files.secretFiles(), context, files);
+    }
+
+    /** Returns those of some files that are in a context, relative to it. */
+    static List<String> among(List<Path> candidates, String context, Beside files) {
         List<String> paths = new ArrayList<>();
         try {
-            for (Path file : files.secretFiles()) {
+            for (Path file : candidates) {
                 Path root = files.path(context).toRealPath();
                 // A pipe, as from -var-file=<(...), has no real path.
                 if (Files.isRegularFile(file) && file.toRealPath().startsWith(root)) {

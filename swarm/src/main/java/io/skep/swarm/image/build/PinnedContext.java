@@ -47,9 +47,13 @@ final class PinnedContext {
         return named.isEmpty() ? pinned : pinned.with(ImageSchema.LEFT_OUT, Values.texts(leftOut));
     }
 
+    static Path memos(ReadContext context) {
+        return context.dataDirectory().resolve("build-digests");
+    }
+
     /** An image whose tag counted a version control directory keeps that tag until something in the context changes. */
     private static String digest(ReadContext context, BuildContext files, ImageOutputs built) throws IOException {
-        Path memos = context.dataDirectory().resolve("build-digests");
+        Path memos = memos(context);
         String digest = ImageSpec.shorten(files.digest(memos));
         if (files.uncounted().isEmpty()
                 || built.name().isEmpty()

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record StackNames(Address stack) {
 
     /** The label in which {@code docker stack} notes a service's image as the Compose file has it. */
-    public static final String IMAGE_LABEL = "com.docker.stack.image";
+    public static final String IMAGE_LABEL = OwnerLabels.STACK_IMAGE;
 
     /** Returns the name of the stack in the swarm. */
     public String namespace() {

@@ -62,6 +62,7 @@ public final class TopologyEvaluation {
 
     private final Path directory;
     private final ReferencedFiles files;
+    private final List<BlockType> types;
     private final String workspace;
     private final Declarations declarations;
     private final ModuleDirectories moduleDirectories;
@@ -90,6 +91,7 @@ public final class TopologyEvaluation {
         this.planned = planned;
         this.directory = directory;
         this.files = files;
+        this.types = types;
         this.workspace = workspace;
         this.declarations = declarations;
         this.moduleDirectories = moduleDirectories;
@@ -148,6 +150,7 @@ public final class TopologyEvaluation {
         acceptances = assembly.acceptances().acceptances(directives.generators());
         SortedMap<String, Value> nonSensitive = nonSensitiveVariables();
         SortedMap<String, Value> outputs = root.evaluatedOutputs();
+        noteFilesRead(resources);
         if (holding.isPresent() && !diagnostics.hasErrors()) {
             TreeSet<Address> held = new TreeSet<>(assembly.held());
             for (Resource stored : holdUnresolved(holding.get(), directives, outputs)) {
@@ -177,6 +180,15 @@ public final class TopologyEvaluation {
                                         new TreeSet<>(evaluation.unresolved()), List.of(), planned::agreeWith, again)
                                 : EvaluationStatus.FINAL),
                 assembly::statedDependencies);
+    }
+
+    private void noteFilesRead(SortedMap<Address, Resource> resources) {
+        for (BlockType type : types) {
+            if (type instanceof BlockType.NotingFiles noting) {
+                resources.replaceAll((address, resource) ->
+                        address.is(type.name()) ? noting.withFilesRead(resource, files.filesRead(), files) : resource);
+            }
+        }
     }
 
     /** Resolves what is left out and not needed: adds its stored outputs to {@code outputs}, and returns its stored resources. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -37,7 +38,15 @@ public final class LocalEnvironment implements Outside {
     private final Path directory;
     private final Map<List<String>, String> outputCache = new HashMap<>();
 
+    private final Consumer<Path> onRead;
+
     public LocalEnvironment(Map<String, String> environment, Path directory) {
+        this(environment, directory, _ -> {});
+    }
+
+    /** Creates an instance that passes on the files that functions read. */
+    public LocalEnvironment(Map<String, String> environment, Path directory, Consumer<Path> onRead) {
+        this.onRead = onRead;
         this.environment = Map.copyOf(environment);
         this.directory = directory;
     }
@@ -80,6 +89,11 @@ public final class LocalEnvironment implements Outside {
             // The file is optional, and would only add a hint to an error.
             return false;
         }
+    }
+
+    @Override
+    public void noteRead(Path file) {
+        onRead.accept(file);
     }
 
     @Override

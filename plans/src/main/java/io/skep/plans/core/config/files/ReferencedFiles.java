@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Reads the files that blocks refer to, such as Compose files, relative to the topology's directory. If the topology
@@ -29,6 +32,7 @@ public final class ReferencedFiles implements Beside {
     private final Map<String, String> savedSources;
     private final List<SourceFile> loadedFiles;
     private final SortedMap<String, SourceFile> documents = new TreeMap<>();
+    private final Set<Path> read = ConcurrentHashMap.newKeySet();
     private List<Path> secretFiles = List.of();
 
     /**
@@ -74,7 +78,20 @@ public final class ReferencedFiles implements Beside {
 
     @Override
     public byte[] bytes(String path) throws IOException {
+        noteRead(directory.resolve(path));
         return UserFiles.readBytes(directory.resolve(path));
+    }
+
+    /** Adds a file to the {@link #filesRead}. */
+    public void noteRead(Path file) {
+        read.add(file);
+    }
+
+    /** Returns the files that the topology has been made from so far: its sources, and what its blocks and functions have read. */
+    public List<Path> filesRead() {
+        return Stream.concat(loadedFiles.stream().map(source -> directory.resolve(source.name())), read.stream())
+                .distinct()
+                .toList();
     }
 
     @Override

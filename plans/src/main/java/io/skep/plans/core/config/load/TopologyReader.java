@@ -332,9 +332,10 @@ public final class TopologyReader {
             Function<String, List<SourceFile>> modules,
             Map<String, String> savedSources) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
-        Functions functions = Functions.in(directory, new LocalEnvironment(environment, directory));
         ReferencedFiles referencedFiles =
                 new ReferencedFiles(directory, environment, savedSources, files).withSecretFiles(secretFiles);
+        Functions functions =
+                Functions.in(directory, new LocalEnvironment(environment, directory, referencedFiles::noteRead));
         // A saved plan contains the files of the fetched modules, so it does not need the module cache.
         ModuleSources sources = ModuleSources.pinned(
                 referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);

@@ -76,7 +76,12 @@ public record DeployedValues(Entries desired, Entries stored) {
 
     /** Returns the observed or stored values of a resource, with those hidden that may have come from outside. */
     public Entries hide(Entries values) {
-        return isOfStack(values) ? Parts.mapEntries(values, this::hide) : values;
+        return isOfStack(values) ? hideUnshown(values) : values;
+    }
+
+    /** Like {@link #hide(Entries)}, whether or not the resource is a stack's. */
+    public Entries hideUnshown(Entries values) {
+        return Parts.mapEntries(values, this::hide);
     }
 
     /** Of a stack's resources, only its services have containers, and so the label on them. */

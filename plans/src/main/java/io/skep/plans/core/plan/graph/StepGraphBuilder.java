@@ -1,6 +1,7 @@
 package io.skep.plans.core.plan.graph;
 
 import io.skep.plans.core.diff.PlanInputs;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.DeposedStep;
@@ -142,7 +143,7 @@ public final class StepGraphBuilder {
                 Address deposed = inputs.nextDeposedAddress(address);
                 Change.Create create = new Change.Create(address, replace.after(), /* resumed= */ false);
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
-                if (!context.isDeferred(deposed)) {
+                if (!context.isDeferred(deposed) && !isUsedByHeld(address)) {
                     destroySteps.put(
                             address,
                             addChain(deposed, deposedSteps(deposed, replace.before()), ResourceStatus.REMOVING));
@@ -157,6 +158,15 @@ public final class StepGraphBuilder {
                 createOrUpdateSteps.put(address, addChain(address, stepsFor(create), ResourceStatus.CREATING));
             }
         }
+    }
+
+    /** A resource that a rule holds as it is keeps the old versions of what it depends on. */
+    private boolean isUsedByHeld(Address dependency) {
+        return Diffing.of(type(dependency)).isVersioned()
+                && inputs.state().resources().values().stream()
+                        .filter(user -> context.isHeld(user.address()))
+                        .flatMap(user -> user.dependencies().stream())
+                        .anyMatch(used -> used.withoutDeposedSuffix().equals(dependency));
     }
 
     private static ResourceStatus statusAhead(Change change) {

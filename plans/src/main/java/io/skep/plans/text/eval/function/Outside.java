@@ -49,6 +49,9 @@ public interface Outside {
         return false;
     }
 
+    /** Is told of each file that a function reads. */
+    default void noteRead(Path file) {}
+
     /**
      * Maps a virtual path, such as one inside a module that ships with skep, to the place where the
      * file is stored. Returns empty for an ordinary path.

@@ -53,6 +53,7 @@ record RootDirectory(Path path, Outside outside) {
      */
     byte[] readBytes(String pathText) {
         Path file = Inspection.dependOn(resolve(pathText));
+        outside.noteRead(file);
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 throw OperandException.invalidArgument(0, "\"" + pathText + "\" is not a regular file.");
