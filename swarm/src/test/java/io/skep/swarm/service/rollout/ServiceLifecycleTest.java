@@ -11,6 +11,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Schema;
 import io.skep.plans.testing.ExpectedWarnings;
 import io.skep.plans.testing.FakePlanContext;
 import io.skep.plans.text.value.Value;
@@ -103,8 +104,10 @@ class ServiceLifecycleTest {
 
     /** Returns a spec with Swarm's default update settings, but for this action. */
     private static Entries withFailureAction(Entries spec, String action) {
-        return NonDefaultValues.withDefaults(
-                ServiceSchema.SCHEMA, spec.with("update", Entries.NONE.with("failure_action", Values.text(action))));
+        Schema update = ServiceSchema.SCHEMA.block("update").orElseThrow().schema();
+        return spec.with(
+                "update",
+                NonDefaultValues.withDefaults(update, Entries.NONE.with("failure_action", Values.text(action))));
     }
 
     @Test
