@@ -35,6 +35,10 @@ public record EngineInfo(ObjectNode json) {
         return json.path("LiveRestoreEnabled").asBoolean(false);
     }
 
+    public boolean hasRegistryMirror() {
+        return !json.at("/RegistryConfig/Mirrors").isEmpty();
+    }
+
     public LocalPools localPools() {
         return LocalPools.reported(json.path("DefaultAddressPools"));
     }

@@ -10,6 +10,7 @@ import io.skep.swarm.engineapi.ApiVersion;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.ObservedValues;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.image.DockerHub;
 import io.skep.swarm.network.host.GossipPort;
 import io.skep.swarm.node.model.EngineStart;
 import io.skep.swarm.node.model.NodeIdentity;
@@ -330,7 +331,9 @@ public final class FakeEngine implements Connection {
             return Optional.of(
                     answers.getOrDefault(line, new CommandResult(0, "default via 192.0.2.1 dev eth0\n", "")));
         }
-        if (command.equals(FailedPull.READ_LOG) || command.equals(GossipPort.IS_HELD)) {
+        if (command.equals(FailedPull.READ_LOG)
+                || DockerHub.isDigestQuery(command)
+                || command.equals(GossipPort.IS_HELD)) {
             return Optional.of(answers.getOrDefault(line, new CommandResult(1, "", "")));
         }
         if (line.startsWith("journalctl -u docker -n 20000 ")) {

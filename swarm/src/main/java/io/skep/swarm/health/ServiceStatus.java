@@ -5,6 +5,7 @@ import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.rollout.FailedPull;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.writer.StoppedSpec;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * @param withoutNode whether it is a global service for which no node is eligible, so that it has not even a pending task
  * @param ranOnce whether it is not a job, but a command that has succeeded and needs no further task
  * @param stopped whether skep has stopped it between its old and its new tasks
- * @param pullError which node cannot pull the image and what the registry has answered, or an empty string
+ * @param pullError which node cannot pull the image and what the registry has answered
  * @param runningImages the images of the running tasks, which differ from {@code image} during or after a failed update
  * @param awaitedNodes the only nodes that could run it, by ID, if none of them accepts tasks; otherwise empty
  * @param stalledNodes the nodes that were given one of its tasks long ago and have not begun it, by ID
@@ -45,7 +46,7 @@ public record ServiceStatus(
         boolean ranOnce,
         boolean stopped,
         Optional<Schedule> schedule,
-        String pullError,
+        Optional<FailedPull.Explanation> pullError,
         List<String> runningImages,
         List<String> awaitedNodes,
         Set<String> stalledNodes) {
@@ -81,7 +82,7 @@ public record ServiceStatus(
             List<SwarmTask> history,
             List<NodeView> nodes,
             boolean managed,
-            String pullError,
+            Optional<FailedPull.Explanation> pullError,
             Instant now) {
         // The swarm keeps the complete tasks of a job's earlier runs.
         List<SwarmTask> tasks = history.stream()

@@ -149,7 +149,7 @@ public final class SwarmStatusReader {
                     TaskFailures.sinceBackup(history, backupStops),
                     nodes,
                     ServiceType.isManaged(context, service),
-                    failedPull.isPresent() ? failedPull.get().describe(context) : "",
+                    failedPull.isPresent() ? Optional.of(failedPull.get().explain(context)) : Optional.empty(),
                     context.now()));
         }
         statuses.sort(Comparator.comparing(ServiceStatus::name));

@@ -17,6 +17,8 @@ public record ImageName(String text) {
     /** The server name under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";
 
+    private static final String HUB_PREFIX = "^((index\\.)?docker\\.io/)?(library/)?";
+
     private static final Pattern PATTERN =
             Pattern.compile("([\\w.:\\[\\]-]+/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]*)?(@\\S+)?");
 
@@ -46,7 +48,7 @@ public record ImageName(String text) {
 
     /**
      * Returns references as a reader needs them. A digest is left out if the tag tells the images apart, and is otherwise
-     * cut to the twelve digits that Docker shows.
+     * cut to the twelve digits that Docker shows. A built image loses the prefix that all of a topology's images have.
      */
     public static List<String> brief(List<String> references) {
         List<ImageName> images = references.stream().map(ImageName::new).toList();
@@ -56,6 +58,7 @@ public record ImageName(String text) {
                 .map(image -> tagsDiffer && !image.withoutDigest().text.equals(image.repository())
                         ? image.withoutDigest().text
                         : image.text.replaceFirst("(@\\w+:\\p{XDigit}{12})\\p{XDigit}+$", "$1"))
+                .map(name -> name.replaceFirst("^" + BUILT_PREFIX + "[^/]+/", ""))
                 .toList();
     }
 
@@ -80,7 +83,7 @@ public record ImageName(String text) {
 
     /** Returns the registry's host and port, as {@code docker login} takes them. */
     public String registry() {
-        return server().equals(DOCKER_HUB) ? "docker.io" : server();
+        return isOnDockerHub() ? "docker.io" : server();
     }
 
     /** Returns the Engine API path that looks up the image in its registry. */
@@ -96,6 +99,17 @@ public record ImageName(String text) {
     /** Returns the reference without its tag and digest. */
     public String repository() {
         return withoutDigest().text.replaceFirst(":[^:/]*$", "");
+    }
+
+    /** Returns whether both name the same repository, with or without the prefixes that Docker Hub's images may omit. */
+    public boolean hasRepositoryOf(ImageName other) {
+        return repository()
+                .replaceFirst(HUB_PREFIX, "")
+                .equals(other.repository().replaceFirst(HUB_PREFIX, ""));
+    }
+
+    public boolean isOnDockerHub() {
+        return server().equals(DOCKER_HUB);
     }
 
     /** Returns the tag, which defaults to {@code latest}. */

@@ -96,7 +96,7 @@ public record PullFailure(ImageName image, Cause cause, String answer) {
                         + "` with an account that has a higher one.";
             case DISK_FULL -> "Free disk space on the host, for example with `docker image prune`.";
             case UNREACHABLE ->
-                "Check that the registry " + registry + " is up, and that the hosts can resolve and reach it.";
+                "Check that the registry " + registry + " is up, and that the engines can resolve and reach it.";
             case PLATFORM ->
                 "Push the image for the node's platform too, or keep the service off that node with a constraint on"
                         + " node.platform.arch.";
@@ -104,8 +104,23 @@ public record PullFailure(ImageName image, Cause cause, String answer) {
                 "Run `" + loginCommand() + "` on this machine, with an account that may pull " + image.repository()
                         + ". Check that name too: some registries answer in this way for one that does not exist.";
             case MISSING -> "Correct the image's name and tag, or push the image.";
-            case OTHER -> "To see the whole error, run `docker pull " + image.text() + "` on the host.";
+            case OTHER ->
+                "Check that the registry is up and has the image. For fresh credentials, run `" + loginCommand() + "`.";
         };
+    }
+
+    /** Like {@link #cure}, for the base image of a build. The topology does not configure the engine of this machine. */
+    public String cureForBuild(boolean isLocal) {
+        if (cause == Cause.PLATFORM) {
+            return "Use a base image that exists for the build's platform.";
+        } else if (isLocal && cause == Cause.PLAIN_HTTP) {
+            return "The registry speaks plain HTTP. If the network is trusted, add " + image.registry()
+                    + " to \"insecure-registries\" in the daemon.json of this machine's engine.";
+        } else if (isLocal && cause == Cause.UNKNOWN_AUTHORITY) {
+            return "This machine's engine does not trust the registry's CA. Copy the CA's certificate to"
+                    + " /etc/docker/certs.d/" + image.registry() + "/ca.crt.";
+        }
+        return cure();
     }
 
     private String loginCommand() {

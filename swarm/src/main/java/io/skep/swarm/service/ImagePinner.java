@@ -122,12 +122,19 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         if (keepsArchive(manager, image)) {
             return PinnedSpec.NONE;
         }
-        return switch (Registry.lookUp(manager, image, auth(image, diagnostics))) {
-            case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
+        RegistryAuth auth = auth(image, diagnostics);
+        if (observed instanceof Observed.Present(Entries values, var _) && isCurrent(reached, image, auth)) {
+            return new PinnedSpec(
+                    Entries.NONE.with("image", ServiceSpec.of(values).rawImage()), diagnostics);
+        }
+        return switch (Registry.lookUp(context, manager, image, auth)) {
+            case Registry.LookupResult.Unresolved refusal -> {
+                String reason = refusal.reason();
+                boolean isMissing = refusal.isMissing();
                 Optional<ImageName> earlier =
                         !isMissing && replacesImage(observed, image) ? earlierImage(manager, image) : Optional.empty();
                 if (earlier.isPresent()) {
-                    diagnostics.add(earlierDigestWarning(image, reason));
+                    diagnostics.add(earlierDigestWarning(image, refusal));
                     yield new PinnedSpec(pinTo(earlier.get()).overrides(), diagnostics);
                 }
                 MissingImage missing = new MissingImage(image, ServiceSpec.of(desired.spec()));
@@ -137,9 +144,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         && missing.failsEveryTask(manager, context)) {
                     diagnostics.add(Diagnostic.error(
                                     "Image not found", describeResource() + ": " + missing.problem(reason) + ".")
-                            .withHint(missing.remedy()));
+                            .withHint(refusal.failure().cure()));
                 } else {
-                    diagnostics.add(unresolvedWarning(image, reason));
+                    diagnostics.add(unresolvedWarning(image, refusal));
                 }
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
@@ -154,6 +161,17 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                         Entries.NONE.with("image", plannedImage(manager, pinnedImage, observed)), diagnostics);
             }
         };
+    }
+
+    /** Returns whether the service is known to have the digest that the name stands for, without a lookup. */
+    private boolean isCurrent(Managers.SearchResult.Reached manager, ImageName image, RegistryAuth auth)
+            throws InterruptedException {
+        Optional<ImageName> running =
+                runningImage(manager.engine()).filter(own -> own.hasDigest() && isNamed(own, image));
+        return running.isPresent()
+                && (image.hasDigest()
+                        || Registry.freeDigest(context, manager.host(), image, auth.equals(RegistryAuth.NONE))
+                                .equals(running.map(ImageName::digest)));
     }
 
     /**
@@ -183,13 +201,14 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         }
     }
 
-    private Diagnostic earlierDigestWarning(ImageName image, String reason) {
+    private Diagnostic earlierDigestWarning(ImageName image, Registry.LookupResult.Unresolved refusal) {
         return ServiceWarnings.IMAGE_NOT_RESOLVED
                 .about(
                         desired.address(),
-                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
+                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: "
+                                + refusal.reason()
                                 + ". The service returns to the digest that it last had for that tag.")
-                .withHint("Until the registry answers, tasks start only on nodes that still have that image.");
+                .withHint(refusal.failure().cure());
     }
 
     /** Returns whether the service exists and runs another image than this one, apart from the digest. */
@@ -248,25 +267,25 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
 
     /** Returns whether the service is known to have exactly this image. */
     private boolean runs(EngineReader manager, ImageName image) throws InterruptedException {
+        return runningImage(manager).filter(image::equals).isPresent();
+    }
+
+    private Optional<ImageName> runningImage(EngineReader manager) throws InterruptedException {
         try {
             return SwarmService.named(manager, ObjectNames.dockerName(desired.address()))
-                    .filter(service -> service.image().equals(image.text()))
-                    .isPresent();
+                    .map(service -> new ImageName(service.image()));
         } catch (RemoteException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
-    private Diagnostic unresolvedWarning(ImageName image, String reason) {
+    private Diagnostic unresolvedWarning(ImageName image, Registry.LookupResult.Unresolved refusal) {
         return ServiceWarnings.IMAGE_NOT_RESOLVED
                 .about(
                         desired.address(),
-                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: " + reason
-                                + ". Tasks start only on nodes that already have the image.")
-                .withHint(
-                        ServiceSpec.of(desired.spec()).isInStack()
-                                ? "Check the registry and the image's name, or add an archive that has the image to the engines' preload."
-                                : "If the nodes already have the image, set resolve_image = \"never\".");
+                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: "
+                                + refusal.reason() + ". Tasks start only on nodes that already have the image.")
+                .withHint(refusal.failure().cure());
     }
 
     private String describeResource() {

@@ -189,8 +189,9 @@ public final class ServiceWarnings {
                     "The registry is unreachable, denies access or does not have the image, so skep cannot pin it"
                             + " to a digest. The swarm gets the name as written, and tasks start only on nodes that already"
                             + " have the image. If it is certain that neither the registry nor such a node has it, skep refuses instead.",
-                    "Check the registry and the image's name, or run `docker login`. If the nodes already have the image, set"
-                            + " `resolve_image = \"never\"`, or add its archive to the engines' `preload`.")
+                    "Follow the advice in the warning: run `docker login`, add a registry with plain HTTP to the engines'"
+                            + " `insecure_registries`, or write its CA's certificate to `/etc/docker/certs.d` with a `file` block."
+                            + " If the image is in no registry, add its archive to the engines' `preload`.")
             .outsidePlans();
 
     public static final WarningType REGISTRY_LOGIN_UNREADABLE = WarningType.notice(

@@ -8,6 +8,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,8 +35,8 @@ class OneShotStatusTest {
                 EngineJson.object().put("CreatedAt", Instant.EPOCH.toString()).put("DesiredState", "shutdown");
         task.putObject("Status").put("State", state).put("Timestamp", end.toString());
 
-        ServiceStatus status =
-                ServiceStatus.of(new SwarmService(service), List.of(new SwarmTask(task)), List.of(), true, "", end);
+        ServiceStatus status = ServiceStatus.of(
+                new SwarmService(service), List.of(new SwarmTask(task)), List.of(), true, Optional.empty(), end);
 
         assertThat(status.hasAllTasks()).isEqualTo(isContent);
     }

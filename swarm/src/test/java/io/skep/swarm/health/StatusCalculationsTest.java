@@ -116,7 +116,7 @@ class StatusCalculationsTest {
         SwarmService service =
                 new SwarmService(objects("{'Spec':{'Mode':" + mode + "}}").getFirst());
         ServiceStatus status = ServiceStatus.of(
-                service, tasks.stream().map(SwarmTask::new).toList(), List.of(), true, "", Instant.EPOCH);
+                service, tasks.stream().map(SwarmTask::new).toList(), List.of(), true, Optional.empty(), Instant.EPOCH);
         return status.mode() + " " + status.running() + "/" + status.desired();
     }
 

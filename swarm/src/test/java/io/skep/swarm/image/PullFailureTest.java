@@ -27,7 +27,7 @@ class PullFailureTest {
             failed to resolve reference "r.test:5000/app:1": r.test:5000/app:1: not found | push the image
             no matching manifest for linux/arm64 in the manifest list entries: no match for platform in manifest: not found | node.platform.arch
             failed to register layer: write /bin/app: no space left on device | disk space
-            filesystem layer verification failed | docker pull r.test:5000/app:1
+            filesystem layer verification failed | is up and has the image
             """)
     void dockers_message_leads_to_its_cure(String answer, String cure) {
         assertThat(PullFailure.of(IMAGE, answer).cure()).contains(cure);

@@ -8,6 +8,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.store.RunHistory;
+import io.skep.swarm.image.ImageName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -97,7 +98,9 @@ public record HistoryView(Instant now, String invocation) {
                             Long.toString(run.serial()),
                             change.address().toString(),
                             label(change.progress()),
-                            change.image()));
+                            new ImageName(change.image()).isBuilt()
+                                    ? new ImageName(change.image()).brief()
+                                    : change.image()));
         }
         return table.isEmpty() ? "" : "\n" + table.render();
     }

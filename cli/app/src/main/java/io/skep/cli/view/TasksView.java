@@ -4,6 +4,7 @@ import io.skep.cli.terminal.DurationFormat;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.terminal.TextSanitizer;
+import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.task.TaskInfo;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public record TasksView(Instant now) {
                     task.state(),
                     task.since().map(this::formatAge).orElse(""),
                     task.desiredState(),
-                    withoutDigest(task.image()),
+                    new ImageName(task.image()).withoutDigest().brief(),
                     TextSanitizer.lastLine(task.error()));
         }
         return table.render().stripTrailing();
@@ -38,11 +39,6 @@ public record TasksView(Instant now) {
     private String formatAge(Instant time) {
         Duration age = Duration.between(time, now);
         return DurationFormat.elapsed(age.isNegative() ? Duration.ZERO : age);
-    }
-
-    private static String withoutDigest(String image) {
-        int digestIndex = image.indexOf("@sha256:");
-        return digestIndex < 0 ? image : image.substring(0, digestIndex);
     }
 
     /** Returns the JSON document. Its {@code format_version} increases with every incompatible change. */

@@ -8,7 +8,7 @@ import io.skep.swarm.health.SchedulerText;
 import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.health.TaskFailures;
-import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,11 +94,9 @@ public enum ServiceCondition {
         return !predicate.isEmpty();
     }
 
-    private static List<NextStep> stepsAfterFailedPull(ServiceStatus service) {
-        String login = "`docker login " + new ImageName(service.image()).server() + "`";
+    private static List<NextStep> stepsAfterFailedPull(ServiceStatus service, PullFailure failure) {
         return List.of(
-                NextStep.manual(
-                        "Check that the registry is up and has the image. For fresh credentials, run " + login + "."),
+                failure.nextStep(),
                 service.managed()
                         ? NextStep.skep("apply")
                         : NextStep.manual("Run `docker service update --with-registry-auth " + service.name() + "`."));
@@ -159,9 +157,10 @@ public enum ServiceCondition {
             detail = "no manager started it at "
                     + service.schedule().flatMap(ServiceStatus.Schedule::missed).orElseThrow();
             steps = List.of(NextStep.manual("Run `journalctl -t skep-" + timer + "` on a manager to see why."));
-        } else if (!service.pullError().isEmpty()) {
-            detail = service.running() + "/" + service.desired() + " tasks, " + service.pullError();
-            steps = stepsAfterFailedPull(service);
+        } else if (service.pullError().isPresent()) {
+            detail = service.running() + "/" + service.desired() + " tasks, "
+                    + service.pullError().get().text();
+            steps = stepsAfterFailedPull(service, service.pullError().get().failure());
         } else if (condition == RUN_FAILED) {
             ScheduledJob.Result last = service.schedule()
                     .flatMap(schedule -> schedule.job().last())

@@ -46,7 +46,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
 
     @Override
     public String title() {
-        return "Build image " + address.dashedName()
+        return "Build image " + ImageSpec.of(spec).sharedName().orElseGet(address::dashedName)
                 + ImageSpec.of(spec)
                         .buildHost()
                         .map(host -> " on " + host.label())
@@ -175,6 +175,13 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                 flags.add("--build-arg=" + key + "=" + value);
             }
         });
-        return new DockerBuild(name, files, flags, secretArgs, image.secrets().known(), image.buildKitFeature(files));
+        return new DockerBuild(
+                name,
+                files,
+                flags,
+                secretArgs,
+                image.secrets().known(),
+                image.buildKitFeature(files),
+                files.baseImages(image.args().known()));
     }
 }

@@ -18,6 +18,7 @@ public final class ImageSchema {
     public static final String PLATFORM = "platform";
     public static final String BUILD_HOST = "build_host";
     public static final String PRELOAD = "preload";
+    public static final String SHARED_NAME = "shared_name";
     public static final String SIMULATED = "simulated";
     static final String CACHE_LIMIT = "cache_limit";
     static final String CONTEXT_DIGEST = "context_digest";
@@ -60,6 +61,8 @@ public final class ImageSchema {
                     LEFT_OUT,
                     new Type.ListOf(new Type.Text(), true),
                     "The files with variables or passphrases that the build does not get."),
+            Attribute.optional(
+                    SHARED_NAME, new Type.Text(), "The name for a new image that services of a stack share."),
             Attribute.optional(REPOSITORY, new Type.Text(), "The image's name without its tag."),
             Attribute.optional(SIMULATED, new Type.Bool(), "Whether a placeholder stands in for the build.")));
 

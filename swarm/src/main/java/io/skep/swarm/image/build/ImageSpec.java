@@ -1,6 +1,7 @@
 package io.skep.swarm.image.build;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.resource.Address;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
@@ -46,6 +48,7 @@ record ImageSpec(
         PartlyKnown<List<String>> preload,
         String contextDigest,
         List<String> leftOut,
+        Optional<String> sharedName,
         Optional<String> repository,
         boolean simulated,
         @Named("args") Value rawArgs,
@@ -62,8 +65,25 @@ record ImageSpec(
         return ImageName.BUILT_PREFIX + pathComponent(ownership.topology()) + "/";
     }
 
-    static String repository(Ownership ownership, Address address) {
-        return namespace(ownership) + pathComponent(address.dashedName());
+    /**
+     * Returns the repository for an image that has never been built. Removing an image empties its repository, so no two
+     * images may have the same.
+     */
+    String newRepository(ReadContext context, Address address) {
+        Set<String> taken = context.outputs(Kinds.IMAGE).values().stream()
+                .flatMap(outputs -> ImageOutputs.of(outputs).name().stream())
+                .map(ImageName::repository)
+                .collect(Collectors.toSet());
+        // An image block may have the stack's name.
+        String name = sharedName
+                .map(shared -> context.isBeingRemoved(Address.of(Kinds.IMAGE, shared)) ? shared : shared + "-stack")
+                .orElseGet(address::dashedName);
+        String preferred = namespace(context.ownership()) + pathComponent(name);
+        return IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> number == 1 ? preferred : preferred + "." + number)
+                .filter(candidate -> !taken.contains(candidate))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String pathComponent(String text) {

@@ -187,11 +187,11 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             throws InterruptedException {
         String subject = desired.address() + " (" + desired.location() + ")";
         ImageOutputs built = ImageOutputs.of(observed);
-        // A moved image keeps its repository, so that the move changes no service.
+        // An image keeps its repository, so that no service changes when the image moves or others begin to share it.
         String repository = ImageOutputs.of(target.outputs())
                 .name()
                 .map(ImageName::repository)
-                .orElseGet(() -> ImageSpec.repository(context.ownership(), desired.address()));
+                .orElseGet(() -> ImageSpec.of(desired.spec()).newRepository(context, desired.address()));
         Entries pinned = Entries.NONE.with(ImageSchema.REPOSITORY, Values.text(repository));
         try {
             pinned = pinned.overlaidWith(PinnedContext.read(context, desired.spec(), target));
@@ -288,11 +288,12 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
 
     /**
      * Drops the changes to a build secret's value, so that a token that differs in each run causes
-     * no rebuild. Adding or removing a secret still counts.
+     * no rebuild. Adding or removing a secret still counts. The shared name matters only to the first build.
      */
     @Override
     public List<Difference> reviseDifferences(List<Difference> differences, Entries observed) {
         return differences.stream()
+                .filter(difference -> !difference.path().equals(ImageSchema.SHARED_NAME))
                 .filter(difference -> !difference.path().startsWith(ImageSchema.SECRETS + "[")
                         || difference.before() instanceof Value.Nothing
                         || difference.after() instanceof Value.Nothing)

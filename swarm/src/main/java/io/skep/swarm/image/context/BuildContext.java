@@ -2,6 +2,7 @@ package io.skep.swarm.image.context;
 
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.local.SkepFiles;
+import io.skep.swarm.image.ImageName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -243,6 +244,11 @@ public record BuildContext(
                 .filter(path -> !FileNames.isUtf8(path.getFileName()))
                 .map(FileNames::textOf)
                 .toList();
+    }
+
+    /** Returns the images that the build may pull. See {@link BaseImages#in}. */
+    public Map<String, ImageName> baseImages(Map<String, String> arguments) throws IOException {
+        return BaseImages.in(new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8), arguments);
     }
 
     /** Returns the first thing in the Dockerfile that only BuildKit builds as written, given the arguments' names. */

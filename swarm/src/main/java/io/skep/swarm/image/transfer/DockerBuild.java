@@ -6,6 +6,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.image.context.BuildContext;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * One run of {@code docker build}, with BuildKit wherever the builder has it. A script on the
@@ -30,6 +32,7 @@ import java.util.function.Consumer;
  * @param secrets the build secrets by their IDs
  * @param buildKitFeature a feature of this build that needs BuildKit; empty if the legacy builder
  *     will do
+ * @param bases the images that the build may pull, by their names in the Dockerfile
  */
 public record DockerBuild(
         ImageName image,
@@ -37,9 +40,16 @@ public record DockerBuild(
         List<String> flags,
         Map<String, String> secretArgs,
         Map<String, String> secrets,
-        Optional<String> buildKitFeature) {
+        Optional<String> buildKitFeature,
+        Map<String, ImageName> bases) {
     private static final int ERROR_LINES = 30;
     private static final String ARCHIVE = "context.tar";
+
+    /** The legacy builder begins each step with such a line, and BuildKit repeats the one that has failed. */
+    private static final Pattern STEP = Pattern.compile("Step \\d+/\\d+ : | > ");
+
+    private static final Pattern PULLED = Pattern.compile(
+            "(?i)(?:(?:metadata for|config for|FROM) (?:--\\S+ )*(?:docker-image://)?|COPY --from=)(\\S+?):?(?: |$)");
 
     /**
      * Succeeds if {@code docker build} can use BuildKit, which shows in its {@code --secret} flag.
@@ -86,8 +96,11 @@ public record DockerBuild(
                     context.relay(line);
                 }
             };
+            List<String> logins = builder.host().isPresent()
+                    ? BuildLogins.script(context, directory.connection(), bases.values())
+                    : List.of();
             Command command = Command.mutating("sh", "-e")
-                    .withInput(script(directory, buildKit).getBytes(StandardCharsets.UTF_8))
+                    .withInput(script(directory, buildKit, logins).getBytes(StandardCharsets.UTF_8))
                     .withTimeout(WorkDirectory.TIMEOUT);
             int status = directory.connection().run(command, onLine, onLine);
             return new Outcome(
@@ -129,18 +142,38 @@ public record DockerBuild(
                         + end,
                 NextStep.manual(
                         invalidNames.isEmpty()
-                                ? "Fix the build."
+                                ? failedPull(output)
+                                        .map(pull -> pull.cureForBuild(builder.equals(EngineLocation.LOCAL)))
+                                        .orElse("Fix the build.")
                                 : "BuildKit accepts only file names in UTF-8. Rename these, or list them in .dockerignore: "
                                         + String.join(", ", invalidNames) + "."));
     }
 
-    private String script(WorkDirectory directory, boolean buildKit) {
+    /** Returns the failed pull of a base image, if the build has ended with one. */
+    private Optional<PullFailure> failedPull(List<String> output) {
+        for (int index = output.size() - 1; index >= 0; index--) {
+            if (STEP.matcher(output.get(index)).lookingAt()) {
+                String answer = String.join("\n", output.subList(index + 1, output.size()));
+                return PULLED.matcher(output.get(index))
+                        .results()
+                        .map(match -> bases.getOrDefault(match.group(1), new ImageName(match.group(1))))
+                        .filter(base -> bases.values().stream().anyMatch(base::hasRepositoryOf))
+                        .map(base -> PullFailure.of(base, answer))
+                        .filter(pull -> pull.cause() != PullFailure.Cause.OTHER)
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String script(WorkDirectory directory, boolean buildKit, List<String> logins) {
         List<String> lines = new ArrayList<>();
         lines.add(Command.quoteAll(List.of("cd", directory.path())));
         if (!directory.isLocal()) {
             lines.add(
                     "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY; export DOCKER_HOST=unix:///var/run/docker.sock");
         }
+        lines.addAll(logins);
         // Another buildx builder would not put the image into the engine.
         lines.add(
                 "unset BUILDX_BUILDER; export BUILDKIT_PROGRESS=plain BUILDX_NO_DEFAULT_ATTESTATIONS=1 DOCKER_BUILDKIT="

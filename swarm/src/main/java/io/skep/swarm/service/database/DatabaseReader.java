@@ -158,7 +158,7 @@ record DatabaseReader(ReadContext context, EngineReader manager) {
     /** Returns whether an image is the one that its tag names today. */
     private boolean followsTag(ImageName image) throws InterruptedException {
         return !image.hasDigest()
-                || (Registry.lookUp(manager, image.withoutDigest(), RegistryAuth.NONE)
+                || (Registry.lookUp(context, manager, image.withoutDigest(), RegistryAuth.NONE)
                                 instanceof Registry.LookupResult.Resolved found
                         && found.digest().equals(image.digest()));
     }

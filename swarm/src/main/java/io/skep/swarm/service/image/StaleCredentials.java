@@ -87,11 +87,12 @@ public record StaleCredentials(Set<Address> services) implements SurveyResults.W
             throws RemoteException, InterruptedException {
         ImageName image = new ImageName(service.image());
         RegistryAuth auth = Registry.authFor(context, image);
-        if (Registry.lookUp(manager, image, auth) instanceof Registry.LookupResult.Unresolved refusal) {
+        if (Registry.lookUp(context, manager, image, auth) instanceof Registry.LookupResult.Unresolved refusal) {
             context.warnNow(
                     IMAGE_UNAVAILABLE,
                     "service " + service.name() + " cannot pull its image, and this machine's credentials"
-                            + " do not help (" + refusal.reason() + "). Check the registry, or run `docker login`.");
+                            + " do not help (" + refusal.reason() + "). "
+                            + refusal.failure().cure());
             return false;
         }
         return !auth.equals(RegistryAuth.NONE);

@@ -50,9 +50,4 @@ public record MissingImage(ImageName image, ServiceSpec spec) {
         return "image " + image.text() + " is not in its registry (" + answer
                 + "), and no node that could run the service has it";
     }
-
-    public String remedy() {
-        return "Correct the image's name and tag, or push the image. If it reaches the nodes in another way during"
-                + " the apply, set " + (spec.isInStack() ? "`pull_policy: never`." : "resolve_image = \"never\".");
-    }
 }

@@ -44,7 +44,7 @@ public record PlatformCheck(
         }
         try {
             RegistryAuth auth = service.registryAuth().is(true) ? Registry.authFor(context, image) : RegistryAuth.NONE;
-            return Registry.lookUp(manager, image, auth) instanceof Registry.LookupResult.Resolved resolved
+            return Registry.lookUp(context, manager, image, auth) instanceof Registry.LookupResult.Resolved resolved
                     ? resolved.platforms()
                     : List.of();
         } catch (RemoteException _) {

@@ -10,6 +10,7 @@ import io.skep.swarm.engineapi.document.ServiceMode;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.manager.NodeOutputs;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ public record FailedPull(SwarmTask task) {
 
     private static final Pattern TASK_ERROR = Pattern.compile(
             NO_IMAGE
-                    + "|failed to resolve reference|pull access denied|unauthorized|denied: |no basic auth|toomanyrequests|/v2/");
+                    + "|failed to resolve reference|pull access denied|unauthorized|denied: |no basic auth|toomanyrequests|/v2/|no matching manifest");
 
     private static final Pattern LOGGED_ERROR = Pattern.compile("\\berror(?:=|\":)\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
@@ -88,24 +89,33 @@ public record FailedPull(SwarmTask task) {
                 .findFirst();
     }
 
+    /** Which node cannot pull the image, as a clause, and why. */
+    public record Explanation(String text, PullFailure failure) {}
+
     /**
-     * Returns the node and the registry's answer, as a clause. skep cannot ask the registry again, because the swarm does
-     * not reveal the credentials that it has used.
+     * Finds the registry's answer. skep cannot ask the registry again, because the swarm does not reveal the credentials
+     * that it has used.
      */
-    public String describe(ReadContext context) throws InterruptedException {
+    public Explanation explain(ReadContext context) throws InterruptedException {
         Optional<Address> node = NodeOutputs.nodeWithId(context, task.nodeId());
-        String failure = node.map(Address::label).orElse("node " + task.nodeId()) + " cannot pull the image";
+        String subject = node.map(Address::label).orElse("node " + task.nodeId()) + " cannot pull the image";
         if (node.isEmpty() || !task.error().contains(NO_IMAGE)) {
-            return failure + ": " + task.error();
+            return explanation(subject + ": " + task.error(), task.error());
         }
         try {
             String log =
                     context.connectReadOnly(node.get().host()).query(READ_LOG).stdout();
-            return failure
-                    + answerIn(log).map(answer -> ": " + answer).orElse(", and its engine's log does not say why");
+            return answerIn(log)
+                    .map(answer -> explanation(subject + ": " + answer, answer))
+                    .orElseGet(() -> explanation(subject + ", and its engine's log does not say why", NO_IMAGE));
         } catch (RemoteException e) {
-            return failure + ", and its engine's log cannot be read: " + ErrorText.of(e);
+            return explanation(subject + ", and its engine's log cannot be read: " + ErrorText.of(e), NO_IMAGE);
         }
+    }
+
+    private Explanation explanation(String text, String answer) {
+        return new Explanation(
+                text, PullFailure.of(new ImageName(task.template().image()), answer));
     }
 
     private Optional<String> answerIn(String log) {

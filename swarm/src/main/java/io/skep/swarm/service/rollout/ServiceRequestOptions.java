@@ -86,17 +86,18 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                                         Values.text(image.withDigest(digest).text())),
                         auth);
             }
-            case Registry.LookupResult.Unresolved(String reason, boolean isMissing) -> {
+            case Registry.LookupResult.Unresolved refusal -> {
+                String reason = refusal.reason();
                 MissingImage missing = new MissingImage(image, service);
-                if (isMissing && missing.failsEveryTask(manager, context)) {
+                if (refusal.isMissing() && missing.failsEveryTask(manager, context)) {
                     throw new RemoteException(address + ": " + missing.problem(reason), /* retryable= */ false)
-                            .advising(NextStep.manual(missing.remedy()));
+                            .advising(refusal.failure().nextStep());
                 }
                 context.warnNow(
                         IMAGE_UNAVAILABLE,
                         "image " + image.text()
                                 + " could not be resolved to a digest, so the nodes must already have it (" + reason
-                                + ")");
+                                + "). " + refusal.failure().cure());
                 yield new ServiceRequestOptions(spec, auth);
             }
         };

@@ -35,6 +35,10 @@ public record OneOffSpec(SwarmService origin, String name, String nodeId, IdlePr
         public static final IdleProcess OF_IMAGE = new IdleProcess(List.of("sleep"), List.of());
 
         private static final String DIRECTORY = "/.skep";
+
+        /** uutils has one program for all tools, and takes the tool's name from the file that the kernel has started. */
+        private static final String LOADER = DIRECTORY + "/loader/sleep";
+
         private static final String HOST_SLEEP = "/bin/sleep";
         private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 
@@ -49,18 +53,17 @@ public record OneOffSpec(SwarmService origin, String name, String nodeId, IdlePr
                     .distinct()
                     .toList());
             List<String> program = new ArrayList<>();
-            files.stream()
-                    .map(IdleProcess::target)
-                    .filter(file -> file.startsWith(DIRECTORY + "/ld"))
-                    .findFirst()
-                    .ifPresent(loader -> program.addAll(List.of(loader, "--library-path", DIRECTORY)));
+            if (files.stream().map(IdleProcess::target).anyMatch(LOADER::equals)) {
+                program.addAll(List.of(LOADER, "--library-path", DIRECTORY));
+            }
             files.add(HOST_SLEEP);
             program.add(target(HOST_SLEEP));
             return new IdleProcess(List.copyOf(program), List.copyOf(files));
         }
 
         private static String target(String hostFile) {
-            return DIRECTORY + hostFile.substring(hostFile.lastIndexOf('/'));
+            String name = hostFile.substring(hostFile.lastIndexOf('/'));
+            return name.startsWith("/ld") ? LOADER : DIRECTORY + name;
         }
     }
 

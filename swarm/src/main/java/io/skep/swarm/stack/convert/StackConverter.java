@@ -11,7 +11,9 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.image.build.ImageBlock;
+import io.skep.swarm.image.build.ImageSchema;
 import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.secret.ContentKind;
@@ -190,7 +192,7 @@ public record StackConverter(
                 .map(Resource::address);
     }
 
-    /** Returns the image of each service that has a build. An image that services share is named after the first. */
+    /** Returns the image of each service that has a build. An image that services share has the address of the first. */
     private Map<String, Resource> convertImages() {
         Map<String, Resource> byService = new HashMap<>();
         Map<Entries, Resource> bySpec = new HashMap<>();
@@ -202,7 +204,26 @@ public record StackConverter(
                 byService.put(name, sharesBuilds ? bySpec.computeIfAbsent(image.spec(), _ -> image) : image);
             }
         });
-        return byService;
+        return withSharedNames(byService);
+    }
+
+    /** Names each image that several services run after the stack, because it is no more one service's than another's. */
+    private Map<String, Resource> withSharedNames(Map<String, Resource> images) {
+        Mapping services = stack.model().mapping("services");
+        Map<Address, Integer> users = new TreeMap<>();
+        for (String name :
+                images.isEmpty() ? List.<String>of() : services.entries().keySet()) {
+            builtImage(name, services.mapping(name), images).ifPresent(image -> users.merge(image, 1, Integer::sum));
+        }
+        List<Address> shared = users.keySet().stream()
+                .filter(image -> users.getOrDefault(image, 0) > 1)
+                .toList();
+        images.replaceAll((_, image) -> {
+            int index = shared.indexOf(image.address());
+            String name = stack.names().namespace() + (index == 0 ? "" : "-image" + (index + 1));
+            return index < 0 ? image : image.withSpec(image.spec().with(ImageSchema.SHARED_NAME, Values.text(name)));
+        });
+        return images;
     }
 
     private Resource convertImage(ComposeService service) {

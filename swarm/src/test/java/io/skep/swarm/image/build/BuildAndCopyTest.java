@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
@@ -102,6 +103,38 @@ class BuildAndCopyTest {
                 .singleElement()
                 .satisfies(archive -> assertThat(archive).asString().doesNotContain("canary"));
         assertThat(a.requests).anyMatch(request -> request.matches("POST /build/prune.*keep-storage=5368709120.*"));
+    }
+
+    @Test
+    void a_build_host_gets_the_logins_that_the_build_needs_only_through_the_shells_input() throws Exception {
+        context.addCredentials("r.test", RegistryCredentials.of("ann", "canary"));
+        context.addCredentials("other.test", RegistryCredentials.of("ann", "unneeded"));
+        a.onCommand("cat \"${DOCKER_CONFIG", () -> new CommandResult(0, "{\"proxies\":{}}", ""));
+
+        build("FROM r.test/base:1\n", 0, "");
+
+        assertThat(a.commands)
+                .map(ScriptedImageHost::inputOf)
+                .filteredOn(input -> input.contains("canary"))
+                .singleElement()
+                .asString()
+                .contains("config='{\"proxies\":{},\"credHelpers\":{\"r.test\":\"skep\"}}'")
+                .containsOnlyOnce("canary")
+                .doesNotContain("unneeded");
+        assertThat(a.commands).map(Command::line).noneMatch(line -> line.contains("canary"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ' > [internal] load metadata for r.test/base:1:' | ERROR: failed to solve: 401 Unauthorized | docker login r.test
+            Step 2/3 : FROM $BASE | http: server gave HTTP response to HTTPS client | insecure_registries
+            ' > [2/2] RUN curl r.test/base:' | 401 Unauthorized | Fix the build.
+            Step 3/3 : COPY --from=0 /a /a | "/a": not found | Fix the build.
+            """)
+    void a_build_that_cannot_pull_its_base_names_the_cure(String step, String error, String cure) {
+        assertThatThrownBy(() -> build("ARG BASE=r.test/base:1\nFROM $BASE\n", 1, step + "\n" + error + "\n"))
+                .satisfies(
+                        failure -> assertThat(NextStep.of(failure).toString()).contains(cure));
     }
 
     @Test

@@ -42,15 +42,14 @@ class OneOffSpecTest {
     }
 
     @Test
-    void the_sleep_of_a_host_runs_through_its_loader_unless_it_is_static() {
+    void the_sleep_of_a_host_runs_through_a_loader_of_the_same_name_unless_it_is_static() {
         IdleProcess linked = IdleProcess.ofHost("""
                 \tlinux-vdso.so.1 (0x00007ffd)
                 \tlibc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x00007f10)
                 \t/lib64/ld-linux-x86-64.so.2 (0x00007f20)
                 """);
 
-        assertThat(linked.program())
-                .containsExactly("/.skep/ld-linux-x86-64.so.2", "--library-path", "/.skep", "/.skep/sleep");
+        assertThat(linked.program()).containsExactly("/.skep/loader/sleep", "--library-path", "/.skep", "/.skep/sleep");
         assertThat(linked.hostFiles())
                 .containsExactly("/lib/x86_64-linux-gnu/libc.so.6", "/lib64/ld-linux-x86-64.so.2", "/bin/sleep");
         assertThat(IdleProcess.ofHost("").program()).containsExactly("/.skep/sleep");
