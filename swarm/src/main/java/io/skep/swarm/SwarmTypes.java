@@ -2,6 +2,7 @@ package io.skep.swarm;
 
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
@@ -53,6 +54,7 @@ import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.database.InitializedDatabases;
 import io.skep.swarm.service.database.SecondServers;
+import io.skep.swarm.service.image.ImagesBeforeRollouts;
 import io.skep.swarm.service.image.KeptImagesAfterReleases;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
@@ -62,7 +64,6 @@ import io.skep.swarm.service.rules.CertificateLimits;
 import io.skep.swarm.service.rules.ContentInUse;
 import io.skep.swarm.service.rules.DistinctPorts;
 import io.skep.swarm.service.rules.FreeNamesAndSubnets;
-import io.skep.swarm.service.rules.ImageChecksBeforeRemovals;
 import io.skep.swarm.service.rules.NetworkReplacementWarning;
 import io.skep.swarm.service.rules.ProtectIngress;
 import io.skep.swarm.service.rules.SeparatedServices;
@@ -134,8 +135,11 @@ public final class SwarmTypes {
                 new ImageType(builderSetup, teardown),
                 new NodeImagesType(teardown),
                 new KeptImagesType(),
-                new ServiceType((service, plan) -> Stream.concat(
-                                HoldTask.plan(service, plan).stream(), KeepTaskFiles.plan(service, plan).stream())
+                new ServiceType((service, plan) -> Stream.of(
+                                HoldTask.plan(service, plan),
+                                KeepTaskFiles.plan(service, plan),
+                                ImagesBeforeRollouts.plan(service, plan))
+                        .<Step>flatMap(List::stream)
                         .toList()));
     }
 
@@ -200,7 +204,7 @@ public final class SwarmTypes {
                 new GraphCheck(),
                 new FreeNamesAndSubnets(),
                 new SwarmHandovers(),
-                new ImageChecksBeforeRemovals(),
+                new ImagesBeforeRollouts(),
                 new RequireManagerUnlock(),
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
@@ -231,6 +235,7 @@ public final class SwarmTypes {
                 MovingTags.SURVEY,
                 InitializedDatabases.SURVEY,
                 KeptImagesAfterReleases.SURVEY,
+                ImagesBeforeRollouts.SURVEY,
                 StaleCredentials.SURVEY,
                 StrandedCopies.SURVEY,
                 BindSurvey.SURVEY,

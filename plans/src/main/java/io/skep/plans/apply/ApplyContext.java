@@ -64,6 +64,11 @@ public interface ApplyContext extends ReadContext {
         return Entries.NONE;
     }
 
+    /** Returns whether the apply has followed its planning at once, so that what the plan has read is still current. */
+    default boolean followsPlanning() {
+        return false;
+    }
+
     /** Returns the effects that the plan declares for the running step. Outside a step there are none. */
     default List<Effect> declaredEffects() {
         return List.of();

@@ -34,6 +34,7 @@ public final class Kinds {
     public static final String CONFIG = "config";
     public static final String IMAGE = "image";
     public static final String KEPT_IMAGES = "kept_images";
+    public static final String NODE_IMAGES = "node_images";
     public static final String SERVICE = "service";
     public static final String JOB_TIMERS = "job_timers";
 

@@ -112,6 +112,16 @@ public record ImageName(String text) {
         return server().equals(DOCKER_HUB);
     }
 
+    /** Returns the name with its registry and tag, as containerd stores it: {@code docker.io/library/redis:latest} for {@code redis}. */
+    public String qualified() {
+        String tagged = repository() + ":" + tag();
+        if (!isOnDockerHub()) {
+            return tagged;
+        }
+        String path = tagged.replaceFirst("^(index\\.)?docker\\.io/", "");
+        return "docker.io/" + (path.contains("/") ? "" : "library/") + path;
+    }
+
     /** Returns the tag, which defaults to {@code latest}. */
     public String tag() {
         String suffix = withoutDigest().text.substring(repository().length());

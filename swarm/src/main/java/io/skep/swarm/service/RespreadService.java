@@ -14,8 +14,6 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.TaskSpread;
 import io.skep.swarm.service.rollout.ConvergeService;
-import io.skep.swarm.service.spec.ForcedUpdates;
-import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 
 /**
@@ -53,7 +51,7 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
             if (round > 1) {
                 context.progress("service " + dockerName() + " is still unevenly spread; retrying");
             }
-            forceUpdate(context);
+            Managers.execute(context, manager -> RestartService.replaceTasks(context, manager, dockerName(), spec));
             new ConvergeService(address, spec).await(context);
             spread = readSpread(context);
         }
@@ -73,10 +71,5 @@ public record RespreadService(Address address, Entries spec) implements ObjectSt
     private TaskSpread readSpread(ApplyContext context) throws RemoteException, InterruptedException {
         SwarmService service = readService(context);
         return Managers.execute(context, manager -> TaskSpread.of(service, manager.nodes(), SwarmTask.list(manager)));
-    }
-
-    private void forceUpdate(ApplyContext context) throws RemoteException, InterruptedException {
-        SwarmService service = readService(context);
-        Managers.execute(context, manager -> new WriterUpdate(context, manager, service).send(ForcedUpdates::force));
     }
 }

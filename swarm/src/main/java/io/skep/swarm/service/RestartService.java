@@ -5,14 +5,17 @@ import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.effect.TaskStop;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
@@ -20,6 +23,9 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.ForcedUpdates;
+import io.skep.swarm.service.supply.ImageCheck;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.service.supply.ImageNeed;
 import io.skep.swarm.service.task.ServiceLookup;
 import io.skep.swarm.service.writer.StoppedSpec;
 import io.skep.swarm.service.writer.WriterUpdate;
@@ -56,6 +62,14 @@ public record RestartService(Address address, Entries spec) implements ObjectSte
                     NextStep.manual("Fix the cause of the failed update."),
                     NextStep.skep("apply"));
         }
+        Optional<String> obstacle = service.replicas().equals(Optional.of(0L))
+                ? Optional.empty()
+                : new ImageCheck(cluster.view(), manager).obstacle(ImageNeed.of(service, stored.spec()));
+        if (obstacle.isPresent()) {
+            throw new PreflightFailure(
+                    refusal + obstacle.get() + ". Nothing was changed.",
+                    NextStep.skep("restart", "-service=" + service.name()));
+        }
         // The swarm's own count is the one to wait for. An autoscaler may have set it.
         return Optional.of(new RestartService(stored.address(), stored.spec().with("replicas", Value.NOTHING)))
                 .filter(_ -> !service.replicas().equals(Optional.of(0L)));
@@ -79,11 +93,19 @@ public record RestartService(Address address, Entries spec) implements ObjectSte
             // Another update would replace the spec that this one rolls back to if it fails.
             converge.await(context);
         }
-        Managers.execute(
-                context,
-                manager -> new WriterUpdate(context, manager, SwarmService.require(manager, dockerName()))
-                        .send(ForcedUpdates::force));
+        Managers.execute(context, manager -> replaceTasks(context, manager, dockerName(), spec));
         converge.await(context);
         return Entries.NONE;
+    }
+
+    /** Forces an update once every node that Swarm may pick has the image, and gives the swarm the present credentials. */
+    @RequiresEffect(Effect.StopsTasks.class)
+    static boolean replaceTasks(ApplyContext context, EngineApi manager, String name, Entries storedSpec)
+            throws RemoteException, InterruptedException {
+        SwarmService service = SwarmService.require(manager, name);
+        ImageNeed need = ImageNeed.of(StoppedSpec.asStarted(service), storedSpec);
+        ImageDelivery.toEligibleNodes(context, manager, need);
+        return new WriterUpdate(context, manager, service)
+                .send((_, spec) -> ForcedUpdates.force(spec), _ -> false, need.auth(context), /* keepsTasks= */ false);
     }
 }

@@ -54,6 +54,7 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.BringImage;
 import io.skep.swarm.service.writer.SoleWriter;
 import io.skep.swarm.service.writer.StoppedSpec;
 import java.util.ArrayList;
@@ -358,12 +359,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
-        List<Step> steps = new ArrayList<>();
-        if (context.change(delete.address()) instanceof Change.Replace replace) {
-            CheckServiceImage.before(replace).ifPresent(steps::add);
-        }
-        steps.add(new RemoveService(delete.address()));
-        return steps;
+        return List.of(new RemoveService(delete.address()));
     }
 
     @Override
@@ -379,7 +375,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("MarkRollback", MarkRollback.class),
                 Map.entry("RollBackService", RollBackService.class),
                 Map.entry("PruneImages", PruneImages.class),
-                Map.entry("CheckServiceImage", CheckServiceImage.class),
+                Map.entry("CheckServiceImage", BringImage.class),
                 Map.entry("RemoveService", RemoveService.class));
     }
 

@@ -5,6 +5,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
+import io.skep.plans.effect.TaskStop;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -31,6 +32,8 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.service.supply.ImageNeed;
 import io.skep.swarm.service.writer.SoleWriter;
 import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.ArrayList;
@@ -90,6 +93,13 @@ public record UpdateService(
         ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
         String id = service.id();
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, service.image());
+        if (!context.followsPlanning()
+                && replacesTasks(context)
+                && ServiceSpec.of(desired).startsTasksAtOnce()) {
+            // A node may have lost the image since the plan saw it there.
+            ImageDelivery.toEligibleNodes(
+                    context, manager, ImageNeed.of(ServiceSpec.of(options.spec()), service.image()));
+        }
         DatabaseGuard.check(
                 context, manager, address, ServiceSpec.of(options.spec()), Optional.of(service), options.auth());
         FirstRun.discardIfFailed(manager, context, service);
@@ -118,6 +128,11 @@ public record UpdateService(
                         options.auth(),
                         keepsTasks);
         return service.outputs();
+    }
+
+    private static boolean replacesTasks(ApplyContext context) {
+        return context.declaredEffects().stream()
+                .anyMatch(effect -> effect instanceof Effect.StopsTasks stop && stop.cause() != TaskStop.SCALE_DOWN);
     }
 
     /** Other services leave a replaced network in a second update, in which Swarm alone waits for the old task. */

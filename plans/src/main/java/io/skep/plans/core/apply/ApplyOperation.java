@@ -168,7 +168,7 @@ public final class ApplyOperation {
                 enter(Event.ApplyPhase.PREFLIGHT);
                 checkPreflight(plan, state, refresh);
                 boundedReadBack.awaitBaseline();
-                Execution execution = new Execution(plan, stored, state, refresh, upkeep);
+                Execution execution = new Execution(plan, stored, state, refresh, upkeep, planned.isPresent());
                 return execution.changesNothing() ? execution.checkConditions() : execution.run(boundedReadBack);
             }
         } catch (JournalWriter.WriteException e) {
@@ -282,6 +282,7 @@ public final class ApplyOperation {
         private final State state;
         private final RefreshSnapshot refresh;
         private final SecretUpkeep upkeep;
+        private final boolean followsPlanning;
         private final StoredJson json;
         private final JournalEntries entries;
         private final DeferredConditions conditions;
@@ -292,7 +293,14 @@ public final class ApplyOperation {
          * Prepares the execution. {@code stored} is the state as it was loaded, and {@code state}
          * adds the plan's moves and imports.
          */
-        Execution(Plan plan, State stored, State state, RefreshSnapshot refresh, SecretUpkeep upkeep) {
+        Execution(
+                Plan plan,
+                State stored,
+                State state,
+                RefreshSnapshot refresh,
+                SecretUpkeep upkeep,
+                boolean followsPlanning) {
+            this.followsPlanning = followsPlanning;
             this.upkeep = upkeep;
             this.plan = plan;
             this.stored = stored;
@@ -401,7 +409,8 @@ public final class ApplyOperation {
                     plan.metadata().commit(),
                     RunOrigin.userIn(context.environment()),
                     context.clock().now().truncatedTo(ChronoUnit.SECONDS));
-            StepRunner runner = new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, origin);
+            StepRunner runner =
+                    new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, origin, followsPlanning);
             boolean destroysEverything = plan.desired().isEmpty();
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),

@@ -46,7 +46,8 @@ record StepContext(
         Consumer<Diagnostic> warnings,
         Predicate<Diagnostic> consent,
         BiConsumer<Address, String> images,
-        ReleaseOrigin origin)
+        ReleaseOrigin origin,
+        boolean followsPlanning)
         implements DelegatingApplyContext {
 
     /** Computes the ID on demand, because few steps run detached commands. */

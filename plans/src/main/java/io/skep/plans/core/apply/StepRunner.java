@@ -61,6 +61,7 @@ final class StepRunner {
     private final StopSignal stopSignal;
     private final LateCheck.Watch watch;
     private final ReleaseOrigin origin;
+    private final boolean followsPlanning;
     private final List<Diagnostic> warnings = new CopyOnWriteArrayList<>();
 
     /** The outcome of a step. */
@@ -98,7 +99,8 @@ final class StepRunner {
             StoredJson json,
             StopSignal stopSignal,
             LateCheck.Watch watch,
-            ReleaseOrigin origin) {
+            ReleaseOrigin origin,
+            boolean followsPlanning) {
         this.view = view;
         this.redactor = view.context().redactor();
         this.outputRedactor = redactor.withoutSecrets();
@@ -108,6 +110,7 @@ final class StepRunner {
         this.stopSignal = stopSignal;
         this.watch = watch;
         this.origin = origin;
+        this.followsPlanning = followsPlanning;
         this.json = json;
     }
 
@@ -187,7 +190,8 @@ final class StepRunner {
                 warnings::add,
                 watch::accepts,
                 journal::noteImage,
-                origin);
+                origin,
+                followsPlanning);
         watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);

@@ -164,7 +164,15 @@ public final class PlanOperation {
             return draft;
         }
         Plan plan = draft.plan().get();
-        ReadContext view = new Refresher(context).readContext(state, round.refresh());
+        // With the refresh's cache, a survey finds the nodes and services without asking for them again.
+        ReadContext view = new RefreshView(
+                context,
+                state.ownership(state.topology()),
+                round.refresh().outputs(),
+                round.refresh().observations(),
+                round.refresh().cache(),
+                _ -> false,
+                round.pinned().resources());
         SurveyResults found = context.rules().surveyChanges(view, scopeOf(plan), plan.changes());
         return found.isEmpty()
                 ? draft

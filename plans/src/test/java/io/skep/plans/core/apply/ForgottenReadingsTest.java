@@ -180,7 +180,8 @@ class ForgottenReadingsTest {
                     new StoredJson(new SecretDigest(plan.lineage()), context.types()),
                     fixture.stopSignal,
                     LateCheck.Watch.NONE,
-                    new ReleaseOrigin(Optional.empty(), "ann", Instant.EPOCH));
+                    new ReleaseOrigin(Optional.empty(), "ann", Instant.EPOCH),
+                    /* followsPlanning= */ false);
 
             read("before");
             StepOutcome outcome = runner.run(planned);

@@ -3,12 +3,15 @@ package io.skep.swarm.image.build;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.HostOutputs;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
-import io.skep.swarm.image.transfer.ImageSource;
+import io.skep.swarm.image.transfer.ImageHolders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +23,37 @@ import java.util.stream.Stream;
  * @param failures why some engines could not be asked
  * @param askedAllNodes whether every node answered, except silent ones as long as the builder can replace their copies
  */
-record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean askedAllNodes) {
+public record ImageSearch(Optional<ImageHolders> source, List<String> failures, boolean askedAllNodes) {
+
+    /** Looks for any image. A built one may also be on its builder. */
+    public static ImageSearch run(ReadContext context, ImageName image) throws InterruptedException {
+        Optional<ImageOutputs> built = context.outputs(ImageType.KIND).values().stream()
+                .map(ImageOutputs::of)
+                .filter(outputs -> outputs.name().map(ImageName::repository).equals(Optional.of(image.repository())))
+                .findFirst();
+        return built.isPresent()
+                ? run(context, image, built.get())
+                : run(context, image, nodes(context).toList(), Optional.empty());
+    }
+
     static ImageSearch run(ReadContext context, ImageName image, ImageOutputs built) throws InterruptedException {
         if (built.builder().equals(EngineLocation.SIMULATED)) {
             return new ImageSearch(
-                    Optional.of(new ImageSource(List.of(built.builder()), image, built.platform())), List.of(), true);
+                    Optional.of(new ImageHolders(List.of(built.builder()), image, built.platform())), List.of(), true);
         }
+        return run(context, image, locations(context, built), Optional.of(built.builder()));
+    }
+
+    private static Stream<EngineLocation> nodes(ReadContext context) {
+        return context.outputs(Kinds.NODE).keySet().stream()
+                .filter(node -> !context.reachability(node.host()).isSilent())
+                .map(EngineLocation::of);
+    }
+
+    private static ImageSearch run(
+            ReadContext context, ImageName image, List<EngineLocation> locations, Optional<EngineLocation> builder)
+            throws InterruptedException {
         List<EngineLocation> nodes = NodeImagesType.locations(context);
-        List<EngineLocation> locations = locations(context, built);
         List<String> failures = new ArrayList<>();
         boolean askedAllNodes = true;
         boolean builderAnswers = true;
@@ -36,17 +62,26 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
             try {
                 Optional<Platform> platform = new EngineImages(location.reader(context)).platformOf(image);
                 if (platform.isPresent()) {
-                    ImageSource source =
-                            new ImageSource(locations.subList(index, locations.size()), image, platform.get());
+                    ImageHolders source = new ImageHolders(
+                            isSimulated(context, location)
+                                    ? List.of(EngineLocation.SIMULATED)
+                                    : locations.subList(index, locations.size()),
+                            image,
+                            platform.get());
                     return new ImageSearch(Optional.of(source), failures, true);
                 }
             } catch (RemoteException e) {
                 failures.add(ErrorText.of(e));
-                builderAnswers &= !location.equals(built.builder());
+                builderAnswers &= !builder.equals(Optional.of(location));
                 askedAllNodes &= !nodes.contains(location) || (builderAnswers && NoAnswerException.isCauseOf(e));
             }
         }
         return new ImageSearch(Optional.empty(), failures, askedAllNodes);
+    }
+
+    private static boolean isSimulated(ReadContext context, EngineLocation location) {
+        return location.host().map(context::observed).orElse(null) instanceof Observed.Present host
+                && HostOutputs.of(host.values()).driver().equals(Optional.of("simulated"));
     }
 
     /** Returns the real engines that may have a build: its builder, and then the nodes whose hosts still exist. */
@@ -61,8 +96,14 @@ record ImageSearch(Optional<ImageSource> source, List<String> failures, boolean 
                         .toList();
     }
 
+    /** Returns why there is no source, as a clause. */
+    public String describeFailure() {
+        return "no engine that skep can reach has it"
+                + (failures.isEmpty() ? "" : " (" + String.join("; ", failures) + ")");
+    }
+
     /** Returns the source, or fails with the reason that there is none. */
-    ImageSource require(ImageName image) throws RemoteException {
+    ImageHolders require(ImageName image) throws RemoteException {
         return source.orElseThrow(() -> new RemoteException(
                 "no reachable engine has image " + image.text()
                         + (failures.isEmpty() ? "" : " (" + String.join("; ", failures) + ")")

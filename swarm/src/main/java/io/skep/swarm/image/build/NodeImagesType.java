@@ -36,7 +36,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
-import io.skep.swarm.image.transfer.ImageSource;
+import io.skep.swarm.image.transfer.ImageHolders;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.SwarmTeardown;
@@ -329,7 +329,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Sequencing, 
                         : new ImagePruner.Retained(Set.of(current), false);
                 for (ImageName name : retained.names()) {
                     if (!present.contains(name)
-                            || (name.equals(current) && !ImageSource.isUsable(engine, name, image.platform()))) {
+                            || (name.equals(current) && !ImageHolders.isUsable(engine, name, image.platform()))) {
                         ImageSearch search = ImageSearch.run(context, name, image);
                         // The current build must be found. An earlier build that no engine has is
                         // skipped.

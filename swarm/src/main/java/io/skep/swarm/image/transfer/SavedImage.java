@@ -222,7 +222,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
 
     private String dockerManifest() {
         ObjectNode image = EngineJson.object().put("Config", blobPath(digestOf(config)));
-        image.putArray("RepoTags").add(name.text());
+        image.putArray("RepoTags").add(name.repository() + ":" + name.tag());
         ArrayNode paths = image.putArray("Layers");
         layers.forEach(layer -> paths.add(blobPath(layer.digest())));
         return EngineJson.write(EngineJson.array().add(image));
@@ -244,7 +244,7 @@ record SavedImage(ImageName name, String config, List<Layer> layers) {
         ObjectNode descriptor = descriptor("manifest.v1+json", manifest);
         descriptor
                 .putObject("annotations")
-                .put("io.containerd.image.name", name.text())
+                .put("io.containerd.image.name", name.qualified())
                 .put("org.opencontainers.image.ref.name", name.tag());
         ObjectNode index = EngineJson.object().put("schemaVersion", 2).put("mediaType", MEDIA_TYPE + "index.v1+json");
         index.putArray("manifests").add(descriptor);

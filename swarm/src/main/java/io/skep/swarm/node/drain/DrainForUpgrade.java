@@ -3,33 +3,25 @@ package io.skep.swarm.node.drain;
 import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeDocument;
-import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.node.drain.TaskEvacuation.DrainReason;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.Quorum;
-import io.skep.swarm.service.image.ImagePrefetch;
-import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.supply.DisplacedImages;
 import io.skep.swarm.service.task.GracePeriods;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Drains a node whose engine is about to be changed, and waits until its tasks have ended and run elsewhere. A manager is drained only
@@ -39,9 +31,6 @@ import java.util.TreeMap;
  * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.manager.settings.UpgradePolicy}
  */
 public record DrainForUpgrade(Address address, String surge) implements ClusterStep, Step.Interruptible {
-    /** How many nodes pull one service's image in advance. A service with more tasks to move gets one node per task. */
-    private static final int MAX_NODES_PER_SERVICE = 10;
-
     @Override
     public String title() {
         return "Drain " + address.label() + " before its engine restarts";
@@ -61,7 +50,7 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
         String id = entry.get().id();
         List<NodeView> nodes = Managers.execute(context, EngineApi::nodes);
         // Pulls can take minutes, so they come before the checks that must still hold when the drain begins.
-        prefetchImages(context, id, nodes);
+        DisplacedImages.bring(context, address, id, /* force= */ false);
         if (entry.get().isManager()) {
             Quorum.awaitQuorumWithout(context, address.label(), id);
         }
@@ -90,33 +79,5 @@ public record DrainForUpgrade(Address address, String surge) implements ClusterS
             Quorum.awaitQuorumWithout(context, address.label(), id);
         }
         return Entries.NONE;
-    }
-
-    /**
-     * Pulls the images of a node's tasks on the nodes that may take those tasks over.
-     */
-    private static void prefetchImages(ApplyContext context, String nodeId, List<NodeView> nodes)
-            throws RemoteException, InterruptedException {
-        List<DisplacedService> services =
-                Managers.execute(context, manager -> DisplacedService.findAll(manager, context, List.of(nodeId)));
-        Map<Address, List<SwarmService>> servicesByNode = new TreeMap<>();
-        for (DisplacedService service : services) {
-            // Pull only on nodes without a task of the service. The scheduler prefers them, and the other nodes have
-            // the image already.
-            nodes.stream()
-                    .filter(Placement.of(service.service())::isEligible)
-                    .map(NodeView::id)
-                    .filter(id -> service.status().runningOn(id) == 0)
-                    .flatMap(id -> context.findByOutput(Kinds.NODE, NodeOutputs.NODE_ID, id).stream())
-                    .sorted()
-                    .limit(Math.max(MAX_NODES_PER_SERVICE, service.status().runningOn(nodeId)))
-                    .forEach(node -> servicesByNode
-                            .computeIfAbsent(node, _ -> new ArrayList<>())
-                            .add(service.service()));
-        }
-        FanOut.map(
-                        List.copyOf(servicesByNode.entrySet()),
-                        entry -> ImagePrefetch.pullAll(context, entry.getKey(), entry.getValue()))
-                .forEach(warnings -> warnings.forEach(context::report));
     }
 }

@@ -22,6 +22,7 @@ import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.supply.DisplacedImages;
 import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 import java.util.Set;
@@ -86,6 +87,7 @@ public record DrainManually(
         }
         losses.forEach(loss -> context.warnNow(
                 WORKLOAD_DISRUPTED, loss + ". Run `docker service update --force` to start them again"));
+        DisplacedImages.bring(context, address, id, /* force= */ onUnschedulable.equals(ACCEPTED));
         DrainReason reason = onUnschedulable.equals(ACCEPTED) ? DrainReason.FORCED : DrainReason.DRAIN;
         List<ReplicaStatus> unschedulable = new TaskEvacuation(address, surge, reason).evacuate(context, id, snapshot);
         Set<String> waiting = command.equals(RESTART) && !unschedulable.isEmpty()

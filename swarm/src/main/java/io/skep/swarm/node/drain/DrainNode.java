@@ -12,10 +12,12 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.node.membership.LeaveSwarm;
+import io.skep.swarm.service.supply.DisplacedImages;
 import io.skep.swarm.service.task.GracePeriods;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,9 @@ public record DrainNode(Address address) implements ClusterStep, Step.Interrupti
         Optional<String> id = NodeDocument.storedId(context, address);
         if (id.isEmpty() || Managers.hasNoSwarm(context)) {
             return Entries.NONE;
+        }
+        if (!context.isBeingRemoved(Cluster.ADDRESS)) {
+            DisplacedImages.bring(context, address, id.get(), /* force= */ false);
         }
         boolean drained = Managers.execute(context, manager -> drain(manager, id.get()));
         if (drained) {

@@ -22,6 +22,7 @@ import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.manager.NodeSpec;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.supply.DisplacedImages;
 import io.skep.swarm.service.task.GracePeriods;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,10 @@ public record ApplyNodeSettings(
         String id = NodeDocument.requiredId(context, address);
         Entries desired = context.resolve(spec);
         boolean isManager = NodeSpec.of(desired).isManager();
+        boolean drains = context.declaredEffects().stream().anyMatch(Effect.DrainsNode.class::isInstance);
+        if (drains && NodeSpec.of(desired).isDrained()) {
+            DisplacedImages.bring(context, address, id, /* force= */ false);
+        }
         Managers.execute(context, manager -> manager.updateNode(id, current -> patch(current, desired)));
         NodeView entry = context.poll(
                 READY_TIMEOUT,
@@ -74,8 +79,7 @@ public record ApplyNodeSettings(
                 () -> Managers.executeOnce(context, manager -> manager.node(id)),
                 node -> isSilent(context, id) || (node.isReady() && (!isManager || node.isReachable())),
                 NodeView::describe);
-        if (context.declaredEffects().stream().anyMatch(Effect.DrainsNode.class::isInstance)
-                && entry.availability().equals("drain")) {
+        if (drains && entry.availability().equals("drain")) {
             GracePeriods.awaitDrain(context, address, id);
         }
         return NodeDocument.outputs(entry).overlaidWith(ManualDrain.reset(context.outputs(address)));

@@ -16,6 +16,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.ClusterStep;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.supply.ImageDelivery;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +81,7 @@ record KeepImages(Address address, Entries spec) implements ClusterStep.OnHost, 
     private ImageKeeper fetch(ApplyContext context, EngineApi engine, ImageName image, boolean withCredentials)
             throws RemoteException, InterruptedException {
         if (!image.isBuilt()) {
-            ImagePrefetch.pull(context, address.node(), image.text(), withCredentials);
+            ImageDelivery.to(context, address.node(), image, withCredentials);
         }
         return ImageKeeper.of(engine, image)
                 .orElseThrow(

@@ -215,6 +215,11 @@ public record ServiceSpec(
         return labels.known().containsKey(OwnerLabels.STACK);
     }
 
+    /** Returns whether sending this spec to the swarm starts tasks. A scheduled job waits for its time. */
+    public boolean startsTasksAtOnce() {
+        return schedule.isEmpty() && !knownReplicas().equals(Optional.of(0L));
+    }
+
     /** Returns the image, unless it is sensitive or unknown until apply. */
     public Optional<String> plainImage() {
         return rawImage instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();

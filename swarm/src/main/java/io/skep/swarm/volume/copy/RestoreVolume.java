@@ -22,7 +22,8 @@ import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ErrorText;
-import io.skep.swarm.service.image.ImagePrefetch;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.service.supply.ImageDelivery;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,7 +196,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         List<String> command = BackupSpec.of(backup).load().orElseThrow();
         byte[] environment = container.environmentFile().getBytes(StandardCharsets.UTF_8);
         try {
-            ImagePrefetch.pull(context, host.node(), container.image(), container.registryAuth());
+            ImageDelivery.to(context, host.node(), new ImageName(container.image()), container.registryAuth());
             context.progress("loading the dump of snapshot " + downloaded.id());
             copy.run(context, copy.command("load", container.arguments(command)).withInput(environment), _ -> {});
         } catch (RemoteException failure) {

@@ -14,7 +14,8 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.NodeOutputs;
-import io.skep.swarm.service.image.ImagePrefetch;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.service.supply.ImageNeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,9 @@ public final class VolumeMove {
                 transfer.copyAhead();
             }
             if (start) {
-                ImagePrefetch.pullAll(context, host.node(), awaited).forEach(context::report);
+                for (SwarmService service : awaited) {
+                    ImageDelivery.to(context, ImageNeed.of(context, service), List.of(host.node()));
+                }
             }
             switchOver(start, mayRunAtSource);
         } catch (RemoteException failure) {

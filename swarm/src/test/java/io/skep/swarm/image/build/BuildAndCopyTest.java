@@ -24,7 +24,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.context.PreloadArchive;
 import io.skep.swarm.image.transfer.EngineLocation;
-import io.skep.swarm.image.transfer.ImageSource;
+import io.skep.swarm.image.transfer.ImageHolders;
 import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.io.ByteArrayOutputStream;
@@ -304,7 +304,7 @@ class BuildAndCopyTest {
     }
 
     private void copyFrom(EngineLocation... sources) throws Exception {
-        new ImageSource(List.of(sources), IMAGE, PLATFORM).copyTo(context, new EngineApi("c", target));
+        new ImageHolders(List.of(sources), IMAGE, PLATFORM).copyTo(context, new EngineApi("c", target));
     }
 
     private Entries build(String dockerfile, int status, String output) throws Exception {

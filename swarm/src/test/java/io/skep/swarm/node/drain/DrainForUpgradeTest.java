@@ -83,7 +83,7 @@ class DrainForUpgradeTest extends DrainFixture {
     }
 
     @Test
-    void a_failed_pull_comes_before_the_drain_and_is_only_a_warning() throws Exception {
+    void a_failed_pull_for_a_service_that_is_not_in_the_state_is_only_a_warning() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         TaskEvacuation.setAvailability(fleet.context, id(fleet, A), "pause");
         createService(fleet, "web", 1, "stop-first", true);
@@ -95,7 +95,7 @@ class DrainForUpgradeTest extends DrainFixture {
         assertThat(fleet.engine("a").writes())
                 .endsWith("POST /images/create", "POST /nodes/" + id(fleet, B) + "/update");
         assertThat(fleet.context.lines())
-                .anyMatch(line -> line.contains("warning: the image of service web was not pulled"));
+                .anyMatch(line -> line.contains("warning: service web might not start elsewhere"));
         ExpectedWarnings.assertRaised(ProgressWarnings.IMAGE_UNAVAILABLE, fleet.context.shownText());
         assertThat(availability(fleet, B)).isEqualTo("drain");
     }

@@ -130,7 +130,7 @@ class KeptImagesTest extends FleetFixture {
     }
 
     @Test
-    void a_failed_pull_fails_the_apply_after_the_release() throws IOException {
+    void a_failed_pull_fails_the_apply_before_the_release() throws IOException {
         world.engine("w").containers().markImageMissing("shop/web:2");
         edit("web:1", "web:2");
 
@@ -138,8 +138,8 @@ class KeptImagesTest extends FleetFixture {
 
         assertThat(result.exit()).isNotZero();
         assertThat(unwrap(result.out() + result.err()))
-                .contains("cannot keep the image of service.web", "manifest for shop/web:2 not found");
-        assertThat(keptOn("m")).containsExactlyInAnyOrder("shop/web:1", "shop/web:2");
+                .contains("cannot pull shop/web:2", "manifest for shop/web:2 not found");
+        assertThat(keptOn("m")).containsExactly("shop/web:1");
         assertThat(keptOn("w")).containsExactly("shop/web:1");
     }
 

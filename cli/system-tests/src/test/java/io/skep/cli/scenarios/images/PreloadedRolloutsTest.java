@@ -166,7 +166,7 @@ class PreloadedRolloutsTest extends PreloadFixture {
         RunResult result = fleet.run("apply", "-auto-approve");
 
         assertThat(result.out())
-                .contains("service.peer must be replaced", "Check the new image of service cache: failed")
+                .contains("service.peer must be replaced", "Bring the image of service cache to its nodes: failed")
                 .doesNotContain("Remove service");
         assertThat(taskIds(fleet)).hasSize(2).isEqualTo(tasks);
     }
@@ -271,7 +271,7 @@ class PreloadedRolloutsTest extends PreloadFixture {
 
         String output = apply(fleet);
 
-        assertThat(output.substring(output.indexOf("Check the new image of service cache")))
+        assertThat(output.substring(output.indexOf("Bring the image of service cache")))
                 .doesNotContain("node.w[2]:");
         assertThat(output).contains("node.w[2]:");
     }

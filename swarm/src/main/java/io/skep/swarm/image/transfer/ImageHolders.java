@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param locations first an engine that is known to have the image, then other engines that may
  *     have it
  */
-public record ImageSource(List<EngineLocation> locations, ImageName image, Platform platform) {
+public record ImageHolders(List<EngineLocation> locations, ImageName image, Platform platform) {
     /** Sends the layers that the target is missing, and loads the image there. A failed copy leaves no image. */
     public void copyTo(ApplyContext context, EngineApi target) throws RemoteException, InterruptedException {
         try (SharedSave save = SharedSave.open(context, image)) {

@@ -1,0 +1,197 @@
+package io.skep.cli.scenarios.images;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.scenarios.harness.FleetFixture;
+import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests guarantee 30: every node that Swarm may pick has the image before a task stops. */
+@Tag("long")
+class ImagesBeforeTasksStopTest extends FleetFixture {
+    private static final String HOSTS = """
+            host "all" {
+              for_each = { m = "manager", a = "worker", b = "worker" }
+              name     = each.key
+              driver "simulated" {}
+              engine {}
+              swarm { role = each.value }
+            }
+            """;
+    private static final String SERVICES = """
+            service "web" {
+              image = "shop/web:1"
+              env   = { LEVEL = "info" }
+            }
+            service "jobs" {
+              image = "shop/jobs:1"
+              env   = { LEVEL = "info" }
+            }
+            """;
+    private static final List<String> NODES = List.of("m", "a", "b");
+
+    private String web = "";
+
+    @BeforeEach
+    void release() throws IOException {
+        world.registry().push("shop/web:0");
+        world.registry().push("shop/jobs:0");
+        web = "shop/web:1@" + world.registry().push("shop/web:1");
+        world.registry().push("shop/jobs:1");
+        world.registry().push("shop/web:2");
+        world.registry().push("shop/jobs:2");
+        writeTopology(HOSTS + SERVICES.replace(":1", ":0"));
+        succeed("apply", "-auto-approve");
+        writeTopology(HOSTS + SERVICES);
+        succeed("apply", "-auto-approve");
+    }
+
+    @Test
+    void a_release_pulls_once_on_every_node_and_no_task_waits_for_a_pull() {
+        assertThat(world.registry().pulls())
+                .filteredOn(pull -> pull.image().equals(web))
+                .extracting(pull -> pull.host() + " " + pull.byTask())
+                .containsExactlyInAnyOrder("m false", "a false", "b false");
+    }
+
+    @Test
+    void one_node_that_cannot_pull_one_image_leaves_all_services_as_they_are() throws IOException {
+        writeTopology(HOSTS + SERVICES.replace("web:1", "web:2").replace("info", "debug"));
+        world.registry().cutOff("b");
+
+        assertThat(refusal("apply", "-auto-approve")).contains("cannot pull shop/web:2", "is up");
+    }
+
+    @Test
+    void a_registry_that_is_down_refuses_the_plan_for_a_new_image() throws IOException {
+        edit("web:1", "web:2");
+        world.registry().takeDown();
+
+        assertThat(refusal("plan")).contains("Image is not available", "shop/web:2 is missing on");
+    }
+
+    @Test
+    void a_new_variable_needs_no_registry_and_no_extra_step_while_all_nodes_have_the_image() throws IOException {
+        writeTopology(HOSTS + SERVICES.replace("info", "debug"));
+        world.registry().takeDown();
+        int pulls = world.registry().pulls().size();
+
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).doesNotContain("Bring the image");
+        assertThat(world.registry().pulls()).hasSize(pulls);
+    }
+
+    @Test
+    void a_pruned_image_is_pulled_again_for_a_new_variable_or_the_plan_is_refused() throws IOException {
+        String node = pruneIdleNode();
+        writeTopology(HOSTS + SERVICES.replace("info", "debug"));
+        world.registry().takeDown();
+        assertThat(refusal("apply", "-auto-approve")).contains("Image is not available");
+
+        world.registry().bringBack();
+        succeed("apply", "-auto-approve");
+
+        assertThat(world.engine(node).images().has(web)).isTrue();
+    }
+
+    @Test
+    void an_image_that_only_one_node_has_is_copied_to_the_others() throws IOException {
+        world.registry().track("by-hand");
+        world.engine("b").images().add("by-hand:1", "amd64");
+        edit("\"shop/web:1\"", "\"by-hand:1\"\n  resolve_image = \"never\"");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(NODES).allMatch(node -> world.engine(node).images().has("by-hand:1"));
+    }
+
+    @Test
+    void a_saved_plan_notices_an_image_that_was_pruned_since() throws IOException {
+        writeTopology(HOSTS + SERVICES.replaceFirst("info", "debug"));
+        succeed("plan", "-out=saved");
+        pruneIdleNode();
+        world.registry().takeDown();
+
+        assertThat(refusal("apply", "saved")).contains("cannot pull shop/web:1");
+    }
+
+    @Test
+    void a_restart_is_refused_without_the_image_and_brings_it_otherwise() {
+        String node = pruneIdleNode();
+        world.registry().takeDown();
+        assertThat(refusal("restart", "-service=web", "-auto-approve")).contains("is missing on");
+
+        world.registry().bringBack();
+        succeed("restart", "-service=web", "-auto-approve");
+
+        assertThat(world.engine(node).images().has(web)).isTrue();
+    }
+
+    @Test
+    void a_drain_without_the_image_elsewhere_needs_force() {
+        pruneIdleNode();
+        world.registry().takeDown();
+        String busy =
+                "all[\"" + NODES.stream().filter(this::runsWeb).findFirst().orElseThrow() + "\"]";
+
+        assertThat(refusal("drain", "-auto-approve", busy)).contains("was not drained", "service web");
+        assertThat(unwrappedOutput(0, "drain", "-auto-approve", "-force", busy)).contains("might not start elsewhere");
+    }
+
+    @Test
+    void a_host_without_the_service_is_drained_while_the_registry_is_down() {
+        String idle = NODES.stream()
+                .filter(node -> world.engine(node).runningTasks().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        NODES.forEach(node -> world.engine(node).pruneImages());
+        world.registry().takeDown();
+
+        assertThat(unwrappedOutput(0, "drain", "-auto-approve", "all[\"" + idle + "\"]"))
+                .doesNotContain("pull");
+    }
+
+    @Test
+    void a_silent_host_and_an_excluded_node_block_no_release() throws IOException {
+        world.takeDown("a");
+        world.registry().cutOff("b");
+        edit("\"shop/web:1\"", "\"shop/web:2\"\n  constraints = [\"node.hostname!=b\"]");
+
+        assertThat(unwrap(skep.run("apply", "-auto-approve").out())).contains("Update service web");
+        assertThat(Stream.of("m", "a").flatMap(node -> imagesRunOn(node).stream()))
+                .anyMatch(image -> image.startsWith("shop/web:2"));
+    }
+
+    private String pruneIdleNode() {
+        String node = NODES.stream().filter(name -> !runsWeb(name)).findFirst().orElseThrow();
+        world.engine(node).images().remove(web);
+        return node;
+    }
+
+    private boolean runsWeb(String node) {
+        return imagesRunOn(node).contains(web);
+    }
+
+    private List<String> imagesRunOn(String node) {
+        List<String> running = world.engine(node).runningTasks();
+        return swarm().objects("tasks").stream()
+                .filter(task -> running.contains(task.path("ID").asString()))
+                .map(task -> task.at("/Spec/ContainerSpec/Image").asString())
+                .toList();
+    }
+
+    /** Returns the output of a command that must fail without a change to any service or task. */
+    private String refusal(String... arguments) {
+        String before = swarm().objects("services").toString() + swarm().objects("tasks");
+        RunResult result = skep.run(arguments);
+
+        assertThat(result.exit()).isNotZero();
+        assertThat(swarm().objects("services").toString() + swarm().objects("tasks"))
+                .isEqualTo(before);
+        return unwrap(result.out() + result.err());
+    }
+}
