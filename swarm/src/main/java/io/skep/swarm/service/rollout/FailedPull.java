@@ -71,10 +71,16 @@ public record FailedPull(SwarmTask task) {
         return slots.values().stream()
                 .filter(slot -> !isAbandoned(slot))
                 .flatMap(slot -> lastOutcome(slot).stream())
-                .filter(task -> task.state().equals("rejected")
-                        && TASK_ERROR.matcher(task.error()).find())
-                .findFirst()
-                .map(FailedPull::new);
+                .flatMap(task -> of(task).stream())
+                .findFirst();
+    }
+
+    /** Returns the failed pull for which a task was rejected, if it was. No registry has an image that skep builds. */
+    static Optional<FailedPull> of(SwarmTask task) {
+        boolean failed = task.state().equals("rejected")
+                && TASK_ERROR.matcher(task.error()).find()
+                && !new ImageName(task.template().image()).isBuilt();
+        return failed ? Optional.of(new FailedPull(task)) : Optional.empty();
     }
 
     /** A global service keeps its history on a node where it no longer runs. */

@@ -47,6 +47,15 @@ public final class RolloutFailure {
                         .map(error -> ". The last task that failed: " + error)
                         .orElse("");
             }
+            Optional<FailedPull> pull = Managers.executeOnce(context, manager -> lastTask(
+                            manager, SwarmService.named(manager, name), task -> taskError(task).isPresent()))
+                    .flatMap(FailedPull::of);
+            if (pull.isPresent()) {
+                FailedPull.Explanation why = pull.get().explain(context);
+                ConvergenceException failure = new ConvergenceException(reason + ". " + why.text(), status.outcome());
+                failure.advising(why.failure().nextStep());
+                return failure;
+            }
             List<String> output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
             return new ConvergenceException(output.isEmpty() ? reason : reason + logsHint, status.outcome(), output);
         } catch (RemoteException failure) {
