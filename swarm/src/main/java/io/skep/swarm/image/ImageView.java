@@ -32,6 +32,13 @@ public record ImageView(JsonNode json) {
                 .toList();
     }
 
+    /** Returns the names with a digest under which the image was pulled or pushed. */
+    public List<ImageName> digests() {
+        return ObservedValues.texts(json.path("RepoDigests")).stream()
+                .map(ImageName::new)
+                .toList();
+    }
+
     /** Returns whether an inspection says anything. Engine 28 describes an image that is missing a blob as empty. */
     public boolean isDescribed() {
         return !json.path("Os").asString("").isEmpty();

@@ -47,8 +47,12 @@ public final class RolloutFailure {
                         .map(error -> ". The last task that failed: " + error)
                         .orElse("");
             }
-            Optional<FailedPull> pull = Managers.executeOnce(context, manager -> lastTask(
-                            manager, SwarmService.named(manager, name), task -> taskError(task).isPresent()))
+            Optional<FailedPull> pull = Managers.executeOnce(
+                            context,
+                            manager -> lastTask(
+                                    manager,
+                                    SwarmService.named(manager, name),
+                                    task -> taskError(task).isPresent()))
                     .flatMap(FailedPull::of);
             if (pull.isPresent()) {
                 FailedPull.Explanation why = pull.get().explain(context);

@@ -15,11 +15,13 @@ import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
+import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.service.placement.MissingImage;
 import io.skep.swarm.service.placement.MixedPlatforms;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
+import io.skep.swarm.service.placement.PulledDigests;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.List;
@@ -87,6 +89,17 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                         auth);
             }
             case Registry.LookupResult.Unresolved refusal -> {
+                // The limit is by address, so the other nodes may have pulled the image all the same.
+                Optional<String> pulled = refusal.failure().cause() == PullFailure.Cause.RATE_LIMIT
+                        ? PulledDigests.common(context, manager, image, Placement.of(service))
+                        : Optional.empty();
+                if (pulled.isPresent()) {
+                    yield new ServiceRequestOptions(
+                            spec.with(
+                                    "image",
+                                    Values.text(image.withDigest(pulled.get()).text())),
+                            auth);
+                }
                 String reason = refusal.reason();
                 MissingImage missing = new MissingImage(image, service);
                 if (refusal.isMissing() && missing.failsEveryTask(manager, context)) {

@@ -46,6 +46,16 @@ class FailedPullsTest extends FleetFixture {
     }
 
     @Test
+    void a_rollout_whose_task_cannot_pull_names_the_cure() throws IOException {
+        swarm().lacks("registry.shop/api:1");
+        write("api.hcl", "service \"api\" {\n image = \"registry.shop/api:1\"\n wait = \"20s\"\n}\n");
+
+        assertThat(unwrap(skep.run("apply", "-auto-approve", "-target=service.api")
+                        .toString()))
+                .contains("m cannot pull the image", "docker login registry.shop");
+    }
+
+    @Test
     void a_plan_sends_credentials_that_the_registry_accepts() {
         assertThat(unwrappedOutput(2, "plan", "-detailed-exitcode"))
                 .contains("service.web will be updated in place", "this machine's credentials")

@@ -62,6 +62,19 @@ class RegistryLookupsTest extends FleetFixture {
     }
 
     @Test
+    void a_tag_gets_the_digest_that_the_nodes_have_pulled_if_the_rate_limit_is_used_up() throws IOException {
+        String digest = world.registry().push("redis:7");
+        writeTopology(HOST + "service \"first\" {\n image = \"redis:7\"\n resolve_image = \"never\"\n}\n");
+        succeed("apply", "-auto-approve");
+        world.registry().failWith("toomanyrequests: You have reached your pull rate limit.");
+        write("second.hcl", "service \"second\" { image = \"redis:7\" }\n");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(skep.run("status", "-json").out()).contains("redis:7@" + digest);
+    }
+
+    @Test
     void a_build_that_services_share_is_named_after_the_stack() throws IOException {
         writeStack(
                 "  migrate: { build: ./app }\n  web: { build: ./app }\n  docs: { build: { context: ./app, target: d } }\n");
