@@ -4,6 +4,7 @@ import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.session.RootCommand;
 import io.skep.cli.session.SessionFlags;
+import io.skep.cli.session.WorkspaceFlag;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
@@ -98,6 +99,7 @@ public final class CommandLines {
         subcommands.forEach(subcommand ->
                 skep.addSubcommand(subcommand.name(), subcommand.factory().get()));
         skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
+        WorkspaceFlag.addTo(skep);
         SessionFlags.hideUnused(skep);
         HelpLayout.apply(skep);
         // An argument such as curl's @body.json is meant for the remote command, and names no file of arguments.
@@ -123,7 +125,7 @@ public final class CommandLines {
             if (!arg.startsWith("-")) {
                 return i;
             }
-            if (arg.equals("--chdir")) {
+            if (arg.equals("--chdir") || arg.equals(WorkspaceFlag.NAME)) {
                 i++;
             }
         }

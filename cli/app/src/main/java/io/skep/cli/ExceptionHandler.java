@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -30,13 +31,14 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parseResult) {
         return command.getCommandSpec().root().userObject() instanceof SkepCommand skep
                 ? print(failure, skep, command.getErr())
-                : report(failure, command.getErr(), TextWidth.PIPE);
+                : report(failure, command.getErr(), TextWidth.PIPE::wrapMessage);
     }
 
     @Override
     public int print(Exception failure, SkepCommand skep, PrintWriter err) {
         TextWidth width = skep.context().width();
-        int exitCode = report(failure, err, width);
+        int exitCode =
+                report(failure, err, message -> width.wrapMessage(skep.advice().inWorkspace(message)));
         if (exitCode == ExitCode.BUG.number() || failure instanceof InterruptedException) {
             return exitCode;
         }
@@ -54,12 +56,12 @@ final class ExceptionHandler implements IExecutionExceptionHandler, FailurePrint
     }
 
     /** Prints a failure and returns its exit code. */
-    private static int report(Exception failure, PrintWriter err, TextWidth width) {
+    private static int report(Exception failure, PrintWriter err, UnaryOperator<String> layout) {
         ExitCode exitCode = exitCodeOf(failure);
         if (exitCode == ExitCode.BUG) {
             return reportBug(failure, err);
         } else {
-            err.println(width.wrapMessage("Error: " + ControlCharacters.escape(messageOf(failure))));
+            err.println(layout.apply("Error: " + ControlCharacters.escape(messageOf(failure))));
         }
         err.flush();
         return exitCode.number();

@@ -263,10 +263,10 @@ final class OtherToolsHints {
                         plans
                                 ? "To limit it to one resource, pass -target=ADDRESS, such as host.NAME or service.NAME."
                                 : null;
-                    case "-n", "--lines", "--namespace", "--workspace", "--destination", "--context" ->
+                    case "-n", "--lines", "--namespace", "--destination", "--context" ->
                         command.equals("logs") && flag.matches("-n|--lines")
                                 ? "To limit the lines, pass -tail=N."
-                                : "To choose among copies of the topology, run `skep workspace select NAME`, or set SKEP_WORKSPACE.";
+                                : "To choose among copies of the topology, pass -workspace=NAME, or run `skep workspace select NAME`.";
                     case "-o", "--output", "--format" ->
                         "For output that programs read, pass -json"
                                 + (command.equals("plan") ? ". To save the plan, pass -out=FILE." : ".");

@@ -62,12 +62,39 @@ public final class TopologyWarnings {
                     "variable-not-set",
                     "No value for variable",
                     "A variable has neither a value nor a default. `skep validate` treats it as unknown, so it"
-                            + " cannot check the settings that use it. `skep status` and `skep volume list` go by the state instead, also if an environment variable is not set"
+                            + " cannot check the settings that use it. `skep status`, `doctor`, `audit` and `ui` go by the state instead, also if an environment variable is not set"
                             + " or a `program` fails."
                             + " A plan is refused until the variable has a value.",
                     "Set the variable with `-var`, with `SKEP_VAR_name` or in `skep.skepvars`. Accept the warning"
                             + " in the `skep` block if you validate without values on purpose.")
             .outsidePlans();
+
+    public static final WarningType VARIABLES_OF_OTHER_WORKSPACE = WarningType.hazard(
+            Risk.DATA,
+            "variables-of-other-workspace",
+            "Variables of another workspace",
+            "`-var-file` names the file of another workspace, such as `staging.skepvars` in the workspace `production`."
+                    + " The plan would give this cluster the other one's values.",
+            "Select the other workspace with `-workspace`, which reads that file by itself. If several workspaces share"
+                    + " the file, rename it.");
+
+    public static final WarningType WORKSPACE_FILE_MISSING = WarningType.hazard(
+            Risk.DATA,
+            "workspace-file-missing",
+            "Workspace's variable file is missing",
+            "The cluster was applied with its workspace's variable file, which is missing on this machine, as in a fresh"
+                    + " clone. Its variables would get their defaults, or the values that all workspaces share.",
+            "Copy the file from where the cluster was applied, or set its variables with `-var`, `-var-file` or"
+                    + " `SKEP_VAR_name`. To give its values up, leave an empty file.");
+
+    public static final WarningType WORKSPACE_FILE_NEWLY_READ = WarningType.hazard(
+            Risk.DATA,
+            "workspace-file-newly-read",
+            "Workspace's file is read for the first time",
+            "skep now reads a file that is named after the workspace, such as `staging.skepvars` or `.env.staging`, but the"
+                    + " cluster was applied before it did. The plan's changes may come from values that were never meant for it.",
+            "Rename the file if its values are not this workspace's. If they are, name it for one apply, with"
+                    + " `-var-file` or in the stack's `env_files`, or accept the warning for one run.");
 
     public static final WarningType VARIABLE_NOT_DECLARED = WarningType.notice(
                     "variable-not-declared",

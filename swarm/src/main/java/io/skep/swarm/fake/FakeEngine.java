@@ -272,6 +272,11 @@ public final class FakeEngine implements Connection {
         execs.stub(args, exit, out, err);
     }
 
+    /** Returns the variables that the latest command in a container was given. */
+    public List<String> lastExecEnv() {
+        return execs.lastEnv;
+    }
+
     Execs execs() {
         return execs;
     }
@@ -437,6 +442,8 @@ public final class FakeEngine implements Connection {
         private final Map<String, List<String>> argsByExecId = new ConcurrentHashMap<>();
         private final Map<String, ExecResult> stubs = new ConcurrentHashMap<>();
 
+        private volatile List<String> lastEnv = List.of();
+
         private record ExecResult(int exit, String out, String err) {}
 
         /** Stubs the exit code and output of a command. */
@@ -454,6 +461,7 @@ public final class FakeEngine implements Connection {
 
                 String id = "exec" + (argsByExecId.size() + 1) + parts[1];
                 argsByExecId.put(id, ObservedValues.texts(body.path("Cmd")));
+                lastEnv = ObservedValues.texts(body.path("Env"));
                 return FakeResponse.created(EngineJson.object().put("Id", id));
             }
             List<String> args = parts.length == 3 ? argsByExecId.get(parts[1]) : null;

@@ -1,5 +1,6 @@
 package io.skep.swarm.manager;
 
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
@@ -66,6 +67,12 @@ public final class SwarmDirectory {
     /** Returns the steps after which a host in another swarm is free to join this state's. None erases that swarm. */
     public static List<NextStep> stepsToLeave(ReadContext context, Address host, Membership membership)
             throws RemoteException, InterruptedException {
+        List<NextStep> ofWorkspace = OwningWorkspace.steps(
+                context,
+                membership.cluster().labels().path(Ownership.TOPOLOGY_LABEL).asString(""));
+        if (!ofWorkspace.isEmpty()) {
+            return ofWorkspace;
+        }
         // Advise leaving only to an active worker. A manager that is locked, broken or still
         // starting does not report that it is a manager, so any other host may hold the swarm's
         // data.

@@ -9,6 +9,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
@@ -98,6 +99,7 @@ public record RebalanceOperation(List<UnevenService> uneven, List<String> notes)
                         candidate.address(),
                         Optional.ofNullable(state.resources().get(candidate.address()))
                                 .map(ResourceState::spec)
+                                .map(OpaqueValues::withoutMasked)
                                 .orElse(Entries.NONE)))
                 .toList());
     }

@@ -13,6 +13,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
@@ -71,7 +72,9 @@ public record RestartService(Address address, Entries spec) implements ObjectSte
                     NextStep.skep("restart", "-service=" + service.name()));
         }
         // The swarm's own count is the one to wait for. An autoscaler may have set it.
-        return Optional.of(new RestartService(stored.address(), stored.spec().with("replicas", Value.NOTHING)))
+        return Optional.of(new RestartService(
+                        stored.address(),
+                        OpaqueValues.withoutMasked(stored.spec()).with("replicas", Value.NOTHING)))
                 .filter(_ -> !service.replicas().equals(Optional.of(0L)));
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.warning.TopologyWarnings;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.stack.compose.VariableUses;
 import io.skep.swarm.warning.StackWarnings;
@@ -19,13 +20,15 @@ import java.util.TreeSet;
 
 /**
  * Refuses to take a deployed value from a service only because its variable or its env file is missing on this machine, as in a
- * fresh clone. A variable with a default that was deleted from an env file is an ordinary edit.
+ * fresh clone. A variable with a default that was deleted from an env file is an ordinary edit. Also refuses to replace
+ * deployed values with those of a workspace's own env file, if the service is older than the reading of such files.
  */
 public final class LostValues implements PlanCheck {
     private static final int MAX_NAMES = 8;
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
+        List<Diagnostic> hazards = new ArrayList<>();
         List<Address> services = new ArrayList<>();
         Set<String> lost = new TreeSet<>();
         Set<String> missingFiles = new TreeSet<>();
@@ -35,7 +38,12 @@ public final class LostValues implements PlanCheck {
                 continue;
             }
             OutsideValues here = OutsideValues.in(spec);
-            List<String> found = lostSources(OutsideValues.in(context.storedSpec(service)), here);
+            Entries stored = context.storedSpec(service);
+            boolean hasNoNote = !stored.entries().isEmpty() && !stored.entries().containsKey(OutsideValues.ATTRIBUTE);
+            if (hasNoNote && !here.workspaceFiles().isEmpty()) {
+                hazards.add(firstReading(service, here.workspaceFiles()));
+            }
+            List<String> found = lostSources(OutsideValues.in(stored), here);
             if (found.isEmpty()) {
                 found = emptiedVariables(context.change(service), here);
             }
@@ -45,7 +53,19 @@ public final class LostValues implements PlanCheck {
                 missingFiles.addAll(here.missingFiles());
             }
         }
-        return services.isEmpty() ? List.of() : List.of(hazard(services, lost, missingFiles));
+        if (!services.isEmpty()) {
+            hazards.add(hazard(services, lost, missingFiles));
+        }
+        return hazards;
+    }
+
+    private static Diagnostic firstReading(Address service, List<String> files) {
+        return TopologyWarnings.WORKSPACE_FILE_NEWLY_READ
+                .about(
+                        service,
+                        "The plan takes values from " + Wording.list(files, MAX_NAMES)
+                                + ", which skep did not read by itself when the stack was deployed.")
+                .withHint("Check the changed variables. If they are not this workspace's, rename the file.");
     }
 
     private static List<String> lostSources(OutsideValues deployed, OutsideValues here) {
@@ -53,7 +73,10 @@ public final class LostValues implements PlanCheck {
         deployed.supplied().forEach((name, origin) -> {
             boolean lacksOrigin =
                     origin.equals(VariableUses.SHELL) || here.missingFiles().contains(origin);
-            if (here.unset().contains(name) || (lacksOrigin && here.defaulted().contains(name))) {
+            boolean getsSharedValue = deployed.workspaceFiles().contains(origin)
+                    && lacksOrigin
+                    && !here.supplied().getOrDefault(name, VariableUses.SHELL).equals(VariableUses.SHELL);
+            if (here.unset().contains(name) || (lacksOrigin && here.defaulted().contains(name)) || getsSharedValue) {
                 lost.add(name);
             }
         });

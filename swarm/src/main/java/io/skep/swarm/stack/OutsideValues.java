@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param defaulted those that have one
  * @param incomplete the names in the service's {@code environment} whose values lack a variable
  * @param missingFiles the stack's optional env files that do not exist
+ * @param workspaceFiles the workspace's own env files that give the service a value, and that no list names
  */
 record OutsideValues(
         Map<String, String> supplied,
@@ -42,7 +43,8 @@ record OutsideValues(
         List<String> unset,
         List<String> defaulted,
         List<String> incomplete,
-        List<String> missingFiles) {
+        List<String> missingFiles,
+        List<String> workspaceFiles) {
     static final String ATTRIBUTE = ResourceState.OUTSIDE_VALUES;
 
     private static final Entries HIDES_VALUES = Entries.NONE.with(DeployedValues.HIDDEN, Values.bool(true));
@@ -64,7 +66,8 @@ record OutsideValues(
                 Values.textsOf(stored, "unset"),
                 Values.textsOf(stored, "defaulted"),
                 Values.textsOf(stored, "incomplete"),
-                Values.textsOf(stored, "missing_files"));
+                Values.textsOf(stored, "missing_files"),
+                Values.textsOf(stored, "workspace_files"));
     }
 
     /** Returns the resources, of which each service has a note of what it takes from outside. */
@@ -105,7 +108,7 @@ record OutsideValues(
         Set<String> incomplete = new TreeSet<>();
         ComposeMerger.dictionary(definition, "environment").entries().forEach((name, entry) -> {
             boolean lacksValue = YamlNode.isNull(entry.value())
-                    ? defaulted.contains(name) && !uses.missingFiles().isEmpty()
+                    ? defaulted.contains(name) && !uses.workspaceFiles().containsAll(uses.missingFiles())
                     : uses.in(entry.value())
                             .anyMatch(use -> use instanceof VariableUses.Unset missing && !missing.hasDefault());
             if (lacksValue) {
@@ -113,13 +116,22 @@ record OutsideValues(
             }
         });
         boolean mayLackFile = !unset.isEmpty() || !defaulted.isEmpty() || definition.has("env_file");
+        Set<String> missingFiles = new TreeSet<>(uses.missingFiles());
+        if (!mayLackFile) {
+            // Another file may supply what the workspace's own file did.
+            missingFiles.retainAll(supplied.isEmpty() ? Set.of() : uses.workspaceFiles());
+        }
+        Set<String> workspaceFiles = new TreeSet<>(files);
+        workspaceFiles.addAll(supplied.values());
+        workspaceFiles.retainAll(uses.workspaceFiles());
         Entries note = HIDES_VALUES
                 .with("supplied", supplied.isEmpty() ? Value.NOTHING : Values.textEntries(supplied))
                 .with("files", list(files))
                 .with("unset", list(unset))
                 .with("defaulted", list(defaulted))
                 .with("incomplete", list(incomplete))
-                .with("missing_files", list(mayLackFile ? uses.missingFiles() : Set.of()));
+                .with("missing_files", list(missingFiles))
+                .with("workspace_files", list(workspaceFiles));
         return service.withSpec(service.spec().with(ATTRIBUTE, note));
     }
 

@@ -317,6 +317,29 @@ class NodeLifecycleTest {
     }
 
     @Test
+    void a_host_of_another_workspace_points_to_that_workspace_and_moves_no_data() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formSwarm("a=manager");
+        Ownership staging = new Ownership(fleet.context.ownership().topology() + "-staging", "another");
+        new FakeSwarmContext(staging)
+                .withHost("b", "10.0.0.11", fleet.engine("b"))
+                .run(List.of(new InitSwarm(Cluster.ADDRESS, B.as("host"), Entries.NONE, Entries.NONE)));
+
+        assertThat(fleet.context.connectReadOnly(fleet.node, B, Optional.empty()))
+                .isInstanceOfSatisfying(
+                        Observed.Foreign.class,
+                        foreign -> assertThat(foreign.nextSteps())
+                                .allMatch(NextStep.Manual.class::isInstance)
+                                .first()
+                                .asString()
+                                .contains("-workspace=staging"));
+        assertThatThrownBy(() -> fleet.context.run(fleet.joinSteps(B, "worker")))
+                .satisfies(failure -> assertThat(NextStep.of(failure))
+                        .asString()
+                        .contains("-workspace=staging")
+                        .doesNotContain("mv "));
+    }
+
+    @Test
     void waits_for_a_rebooting_host_instead_of_skipping_it() throws Exception {
         Fleet fleet = new Fleet("a", "b").formSwarm("a=manager", "b=worker");
         fleet.engine("b").silence();

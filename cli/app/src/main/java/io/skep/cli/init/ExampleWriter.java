@@ -30,8 +30,10 @@ public record ExampleWriter(Path directory) {
 
     private static final String README = "README.md";
     private static final String GITIGNORE = ".gitignore";
-    private static final String IGNORE_COMMENT = "# skep: state and private keys, saved plans, image archives";
-    private static final List<String> IGNORE_PATTERNS = List.of(".skep/", "*.plan", "/images/*.tar");
+    private static final String IGNORE_COMMENT =
+            "# skep: state and private keys, saved plans, image archives, variables";
+    private static final List<String> IGNORE_PATTERNS =
+            List.of(".skep/", "*.plan", "/images/*.tar", "*.skepvars", "*.skepvars.json", ".env", ".env.*");
     private static final Set<String> SINGLE_FILE_TOPOLOGIES = Set.of("topology.yaml", "topology.yml", "topology.json");
 
     public WrittenFiles write(Example example) {

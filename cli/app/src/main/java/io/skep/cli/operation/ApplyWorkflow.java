@@ -136,7 +136,10 @@ public final class ApplyWorkflow {
                     : plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY
                             ? "Update the state to reflect these changes"
                             : "Perform these actions";
-            session.reporter().display().print("\n" + question + "? Type \"yes\" to confirm.");
+            session.reporter()
+                    .display()
+                    .print("\n" + ConfirmationPrompt.namingWorkspace(session.skep(), question + "?")
+                            + " Type \"yes\" to confirm.");
             answer = ConfirmationPrompt.readAnswer(session.skep().context());
         }
         if (answer.isEmpty()) {

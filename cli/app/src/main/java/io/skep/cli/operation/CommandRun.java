@@ -17,8 +17,10 @@ import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.graph.PlannedStep;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.refresh.Refresher.RefreshSnapshot;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.effect.Exemption;
@@ -28,6 +30,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hook.RunHook;
 import io.skep.swarm.manager.Autolock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -101,7 +104,8 @@ public final class CommandRun {
     }
 
     private static ExitCode run(CommandSession session, Locking locking, Body body) throws InterruptedException {
-        return session.withCurrentTopology((topology, loaded) -> {
+        return session.withoutNeedingVariables((topology, loaded) -> {
+            session.announceWorkspace();
             CommandRun run = new CommandRun(session, topology, loaded, locking);
             if (session.store()
                     .load()
@@ -121,8 +125,17 @@ public final class CommandRun {
         return session;
     }
 
-    /** Returns the topology as it is now, with its pending edits. */
+    /** Returns the topology as it is now, with its pending edits. The state stands in for one that lacks its variables. */
     public Topology topology() {
+        return topology;
+    }
+
+    /** Returns the topology for a command that the state is not enough for. */
+    public Topology declaredTopology() {
+        if (loaded.isFromState()) {
+            warn(session.readTopology().problems());
+            throw new UserError("This command needs the topology, which has the errors above. Nothing was changed.");
+        }
         return topology;
     }
 
@@ -166,6 +179,7 @@ public final class CommandRun {
                     .toList());
             return Optional.of(ExitCode.REFUSED);
         }
+        requireSecretsOfHooks(cluster, result.plan().get());
         List<Diagnostic> violations = policyViolations(cluster, result.plan().get());
         Plan plan = session.planner()
                 .finished(loaded.warningSelection()
@@ -184,6 +198,16 @@ public final class CommandRun {
         boolean runPreflight = !chosen.exemptions().contains(Exemption.PREFLIGHT);
         return new ApplyWorkflow(session, /* autoApprove= */ true, runPreflight)
                 .run(plan, resolver(), adaptContext, refresh, withConsent(resume));
+    }
+
+    /** The state has only a digest of a hook's secrets, so a missing variable would stop the run half way. */
+    private void requireSecretsOfHooks(AppliedCluster cluster, Plan plan) {
+        DeferredValues values = DeferredValues.ofState(resolver(), cluster.state());
+        for (PlannedStep planned : plan.steps()) {
+            if (planned.step() instanceof RunHook hook) {
+                values.unmask(topology.spec(hook.hook()));
+            }
+        }
     }
 
     /** Returns a command that repeats or continues this one, with its {@code -accept} options. */
@@ -237,8 +261,7 @@ public final class CommandRun {
                     "Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: "
                             + withoutQuestion);
         }
-        return ConfirmationPrompt.requiringYes(session.skep().context(), "\n" + question)
-                .ask(withoutQuestion);
+        return ConfirmationPrompt.requiringYes(session.skep(), "\n" + question).ask(withoutQuestion);
     }
 
     public Instant startTime() {

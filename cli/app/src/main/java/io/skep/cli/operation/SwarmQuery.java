@@ -36,7 +36,8 @@ public final class SwarmQuery {
     }
 
     private static int run(SessionOptions options, boolean showsSwarm, QueryAction query) throws Exception {
-        CommandSession.SessionAction action = session -> session.withTopologyOrState((topology, loaded) -> {
+        options.skep().shortenProviderTimeout();
+        CommandSession.SessionAction action = session -> session.withoutNeedingVariables((topology, loaded) -> {
             Optional<State> state =
                     session.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {

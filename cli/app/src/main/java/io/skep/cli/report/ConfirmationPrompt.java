@@ -1,7 +1,9 @@
 package io.skep.cli.report;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,6 +23,19 @@ public record ConfirmationPrompt(CommandContext context, String text, String exp
     /** Creates a prompt that the user confirms by typing {@code yes}. */
     public static ConfirmationPrompt requiringYes(CommandContext context, String question) {
         return new ConfirmationPrompt(context, question + " Type \"yes\" to confirm.", "yes");
+    }
+
+    /** Like {@link #requiringYes(CommandContext, String)}, for a question about the current workspace's cluster or state. */
+    public static ConfirmationPrompt requiringYes(SkepCommand skep, String question) {
+        return requiringYes(skep.context(), namingWorkspace(skep, question));
+    }
+
+    /** Adds the workspace to a question that ends with a question mark, unless it is the default one. */
+    public static String namingWorkspace(SkepCommand skep, String question) {
+        Workspace workspace = skep.workspace();
+        return workspace.isDefault()
+                ? question
+                : question.replaceFirst("\\?(?=[^?]*$)", " in workspace \"" + workspace.name() + "\"?");
     }
 
     /** Creates a prompt for an irreversible action, which the user confirms by typing the topology name. */

@@ -97,10 +97,10 @@ public final class HumanReporter implements Reporter {
         for (HostMessages.HostGroup<Diagnostic> group : hosts.groupWarnings(selection.unaccepted(diagnostics))) {
             if (group.first().isError()) {
                 display.close();
-                err.println(diagnosticsView.render(group, sources));
+                err.println(advice.inWorkspace(diagnosticsView.render(group, sources)));
                 err.flush();
             } else {
-                display.print(diagnosticsView.render(group, sources));
+                display.print(advice.inWorkspace(diagnosticsView.render(group, sources)));
             }
         }
     }
@@ -126,7 +126,8 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void conclude(Plan plan) {
-        String conclusion = PlanConclusion.render(plan, components.get().types(), detail, diagnosticsView, width);
+        String conclusion = advice.inWorkspace(
+                PlanConclusion.render(plan, components.get().types(), detail, diagnosticsView, width));
         if (!plan.isCommand()) {
             printPartOfPlan(conclusion);
         } else if (!conclusion.isEmpty()) {
@@ -210,7 +211,7 @@ public final class HumanReporter implements Reporter {
 
     @Override
     public void hint(String text) {
-        display.print(width.wrapMessage(text));
+        display.print(width.wrapMessage(advice.inWorkspace(text)));
     }
 
     @Override

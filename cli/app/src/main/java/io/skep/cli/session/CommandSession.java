@@ -8,6 +8,7 @@ import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.PartialTopology;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.context.StateLocalizer;
+import io.skep.cli.context.WorkspaceVariables;
 import io.skep.cli.report.HumanReporter;
 import io.skep.cli.report.JsonReporter;
 import io.skep.cli.report.Reporter;
@@ -16,6 +17,8 @@ import io.skep.cli.ui.watch.FleetWatcher;
 import io.skep.cli.view.progress.LiveProgress;
 import io.skep.cli.warning.WarningSelection;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.model.secret.ValueResolver;
@@ -44,6 +47,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * Holds the topology, state, host connections and reporter for one run of a command that plans or refreshes. Closing
@@ -201,16 +205,22 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
      * Runs an action that plans the topology in the working directory. If the topology has errors, reports them and
      * fails without running the action. Warnings are not reported here, because they are shown with the plan.
      *
-     * <p>A command that makes no plan uses one of the next four methods. Each tolerates more than the one before.
+     * <p>A command that makes no plan uses one of the next three methods.
      */
     public ExitCode withTopology(TopologyAction action) throws InterruptedException {
+        requireWorkspace();
         LoadedTopology loaded = partial().forTargets(readTopology(), options.targets());
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         List<Address> held = PartialTopology.heldBlocks(loaded);
         if (!held.isEmpty()) {
             reporter.hint("Taken from the state, not from the topology: " + Wording.list(held, 5) + ".");
         }
-        return run(loaded, loaded.topology().isPresent() ? List.of() : loaded.problems(), action);
+        WorkspaceVariables variables =
+                new WorkspaceVariables(skep, loaded, options.variables().inputs(skep.directory()));
+        return run(
+                loaded,
+                loaded.topology().isPresent() ? List.of() : loaded.problems(),
+                (topology, current) -> action.run(variables.recordIn(topology), current));
     }
 
     /**
@@ -221,31 +231,48 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return runWithoutPlan(readTopologyAndDataSources(), action);
     }
 
-    /** Runs an action on what has been applied. The state stands in for a stack that cannot be read, as without its secrets. */
-    public ExitCode withCurrentTopology(TopologyAction action) throws InterruptedException {
-        return runWithoutPlan(withReadableStacks(readTopologyAndDataSources()), action);
-    }
-
-    /** Runs an action that only reads the cluster. If a provider is unusable, the topology is built from the state. */
+    /**
+     * Runs an action that compares the cluster with the topology. The state stands in for what cannot be read here, as without its
+     * variables or providers, and one warning says so.
+     */
     public ExitCode withTopologyOrState(TopologyAction action) throws InterruptedException {
         skep.shortenProviderTimeout();
-        LoadedTopology loaded = readTopologyAndDataSources();
-        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : withReadableStacks(loaded), action);
+        return runWithoutPlan(orFromState(readTopologyAndDataSources(), this::stateWithResources), action);
     }
 
-    /**
-     * Runs an action that must work in an emergency. The topology is built from the state if a provider is unusable, or
-     * if variables are not set and skep can reach the hosts without them.
-     */
+    /** Runs an action that works from the state. It needs no variables, and gets no warning about them. */
     public ExitCode withoutNeedingVariables(TopologyAction action) throws InterruptedException {
-        skep.shortenProviderTimeout();
-        LoadedTopology loaded = readTopologyAndDataSources();
-        if (loaded.lacksOnlyValues()) {
-            LoadedTopology fallback = fromState(loaded);
-            boolean reachesHosts = store().load().map(fallback::canReachHosts).orElse(false);
-            return runWithoutPlan(reachesHosts ? fallback : loaded, action);
+        LoadedTopology loaded = orFromState(
+                readTopologyAndDataSources(),
+                () -> stateWithResources().or(() -> Optional.of(State.empty(/* lineage= */ "", /* topology= */ ""))));
+        return runWithoutPlan(loaded.withoutWarningsOfValues(), action);
+    }
+
+    private Optional<State> stateWithResources() {
+        return store().load().filter(state -> !state.resources().isEmpty());
+    }
+
+    /** Prefers the part of the topology that can be read, because that tells which secrets to hide. */
+    private LoadedTopology orFromState(LoadedTopology whole, Supplier<Optional<State>> state) {
+        LoadedTopology part = withReadableStacks(whole);
+        if (part.topology().isPresent() || !(whole.lacksProvider() || whole.lacksValues())) {
+            return part;
         }
-        return runWithoutPlan(loaded.lacksProvider() ? fromState(loaded) : withReadableStacks(loaded), action);
+        return state.get()
+                .map(stored -> whole.withState(stored, skep, options.variables().inputs(skep.directory())))
+                .orElse(whole);
+    }
+
+    /** Names the workspace, unless it is the default one. */
+    public void announceWorkspace() {
+        if (!skep.workspace().isDefault() && !output.json()) {
+            reporter.hint("Workspace: " + skep.workspace().name());
+        }
+    }
+
+    /** Comes before the topology is read, because a mistyped workspace also lacks its variables. */
+    private void requireWorkspace() {
+        skep.requireWorkspace(options.variables().inputs(skep.directory()));
     }
 
     private LoadedTopology withReadableStacks(LoadedTopology whole) {
@@ -258,15 +285,9 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return new PartialTopology(skep, components, options.variables().inputs(skep.directory()), this::readableState);
     }
 
-    /** Returns a topology that is built from the state, or {@code loaded} if there is no state. */
-    private LoadedTopology fromState(LoadedTopology loaded) {
-        return store().load()
-                .map(state -> loaded.withState(state, skep, options.variables().inputs(skep.directory())))
-                .orElse(loaded);
-    }
-
     /** Loads the topology. If the state's values are not enough to evaluate it, also reads its data sources. */
     private LoadedTopology readTopologyAndDataSources() throws InterruptedException {
+        requireWorkspace();
         LoadedTopology stored = readTopology();
         LoadedTopology loaded = stored.withCurrentData(
                 this::readableState, components, () -> operationContext(stored.resolver(), _ -> {}));
@@ -326,11 +347,12 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /** Reads a saved plan. From then on, the session uses the backend that the plan specifies. */
     public Plan loadSavedPlan(Path planFile) {
-        Plan plan = PlanFile.read(
-                skep.directory().resolve(planFile), types(), backend().encryption());
-        backend = Optional.of(
-                BackendConfig.forPlan(skep, plan, options.variables().inputs(skep.directory()))
-                        .reusingKeys(backend().encryption()));
+        List<VariableInput> inputs = options.variables().inputs(skep.directory());
+        // The plan shows whether its workspace is the current one, which may have nothing here yet.
+        StateEncryption keys =
+                BackendConfig.forWorkspace(skep.workspace(), skep, inputs).encryption();
+        Plan plan = PlanFile.read(skep.directory().resolve(planFile), types(), keys);
+        backend = Optional.of(BackendConfig.forPlan(skep, plan, inputs).reusingKeys(keys));
         stateLocalizer.usePathsFrom(plan);
         skep.hideSecretsOf(plan);
         reporter.select(new WarningSelection(plan.acceptances()));
@@ -435,6 +457,11 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         }
         StateStore store = stateLocalizer.wrap(backend().store());
         return options.lock().isLockEnabled() ? store : DecoratedStore.unlocked(store);
+    }
+
+    /** Returns the state that this session has loaded last, without asking the backend again. */
+    Optional<State> lastLoadedState() {
+        return stateLocalizer.lastLoadedState();
     }
 
     /** Rejects a plan that needs an SSH key that is not on this machine. */

@@ -1,6 +1,7 @@
 package io.skep.cli.session;
 
 import io.skep.cli.context.LoadedTopology;
+import io.skep.cli.context.WorkspaceVariables;
 import io.skep.cli.takeover.PendingFiles;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.json.PlanJson;
@@ -16,6 +17,7 @@ import io.skep.drivers.price.PriceList;
 import io.skep.drivers.warning.HostWarnings;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
@@ -33,6 +35,7 @@ import io.skep.plans.order.RejectionTracker;
 import io.skep.plans.provider.terraform.TerraformStateCheck;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.login.LoginCheck;
+import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -170,6 +173,15 @@ public final class SessionPlanner {
                 UnsharedKeys.check(result.plan().get(), () -> session.store().load())
                         .ifPresent(found::add);
             }
+            found.addAll(new WorkspaceVariables(
+                            session.skep(),
+                            loaded,
+                            session.options().variables().inputs(session.skep().directory()))
+                    .check(
+                            result.plan().get(),
+                            () -> session.lastLoadedState()
+                                    .flatMap(state -> state.resource(Cluster.ADDRESS))
+                                    .map(ResourceState::spec)));
             NewRisks risks = new NewRisks(
                     result,
                     loaded.problems(),

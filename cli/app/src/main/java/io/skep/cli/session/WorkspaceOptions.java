@@ -6,33 +6,27 @@ import io.skep.cli.context.Workspaces;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** The options that run a command in several workspaces instead of the current one. */
+/** Lets a command run in several workspaces: in all, or in those that {@code -workspace} names. */
 public final class WorkspaceOptions {
+    static final String ALL = "--all-workspaces";
 
-    @Option(names = "--all-workspaces", description = "Run in every workspace. Leaves out an empty default workspace.")
+    @Option(names = ALL, description = "Run in every workspace. Leaves out an empty default workspace.")
     private boolean all;
-
-    @Option(
-            names = "--workspace",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Run in this workspace; repeatable. Apply creates it if necessary.")
-    private List<String> names = new ArrayList<>();
 
     /** What a command does in each workspace, which decides how the runs are arranged. */
     public enum Use {
-        /** Creates resources, and with them a missing workspace. */
+        /** Creates resources, and with them the first workspaces of a topology. */
         CREATE,
         /** Needs a workspace that exists. */
         EXISTING
     }
 
-    public boolean isSet() {
-        return all || !names.isEmpty();
+    public boolean selectsSeveral(SkepCommand skep) {
+        return all || skep.namedWorkspaces().size() > 1;
     }
 
     /**
@@ -42,25 +36,24 @@ public final class WorkspaceOptions {
      */
     public int run(SessionOptions options, Use use, boolean concurrently, CommandSession.SessionAction action)
             throws Exception {
-        if (!isSet()) {
+        SkepCommand skep = options.skep();
+        if (!selectsSeveral(skep)) {
             return options.run(action);
         }
-        if (all && !names.isEmpty()) {
+        if (all && !skep.namedWorkspaces().isEmpty()) {
             throw new UserError("Use either -all-workspaces or -workspace.");
         }
         if (options.output().json()) {
-            throw new UserError("-json describes one workspace. Run the command for each, with SKEP_WORKSPACE=NAME.");
+            throw new UserError("-json describes one workspace. Run the command for each, with -workspace=NAME.");
         }
-        Workspaces workspaces = Workspaces.of(options.skep(), options.variableInputs());
-        List<String> selected = all ? inUse(options, workspaces) : named(options.skep(), workspaces, use);
-        return new WorkspaceRuns(options, action).run(selected, concurrently);
+        return new WorkspaceRuns(options, action).run(all ? inUse(options) : named(options, use), concurrently);
     }
 
     /** The default workspace always exists, but a class of twenty does not want a twenty-first cluster. */
-    private static List<String> inUse(SessionOptions options, Workspaces workspaces) {
-        List<String> selected = new ArrayList<>(workspaces.names());
-        Workspace standard =
-                Workspace.of(Workspace.DEFAULT, options.skep().workspace().skepDirectory());
+    private static List<String> inUse(SessionOptions options) {
+        List<String> selected = new ArrayList<>(
+                Workspaces.of(options.skep(), options.variableInputs()).names());
+        Workspace standard = options.skep().workspaceNamed(Workspace.DEFAULT);
         if (selected.size() > 1
                 && BackendConfig.forWorkspace(standard, options.skep(), options.variableInputs())
                         .store()
@@ -72,21 +65,16 @@ public final class WorkspaceOptions {
         return selected;
     }
 
-    private List<String> named(SkepCommand skep, Workspaces workspaces, Use use) {
-        List<Workspace> selected = new LinkedHashSet<>(names)
-                .stream()
-                        .map(name -> Workspace.of(name, skep.workspace().skepDirectory()))
-                        .toList();
-        for (Workspace workspace : selected) {
-            if (!workspaces.exists(workspace)) {
-                if (use == Use.EXISTING) {
-                    throw new UserError(
-                            "Workspace \"" + workspace.name() + "\" does not exist. To list the workspaces, run `"
-                                    + skep.invocation() + " workspace list`.");
-                }
-                workspaces.register(workspace);
-            }
+    /** A list of new names sets up a class. Once a topology has workspaces, a new name may be a mistyped one. */
+    private static List<String> named(SessionOptions options, Use use) {
+        SkepCommand skep = options.skep();
+        List<Workspace> selected =
+                skep.namedWorkspaces().stream().map(skep::workspaceNamed).toList();
+        Workspaces workspaces = Workspaces.of(skep, selected.getFirst(), options.variableInputs());
+        if (use == Use.CREATE && workspaces.names().equals(Set.of(Workspace.DEFAULT))) {
+            selected.forEach(workspaces::create);
         }
-        return selected.stream().map(Workspace::name).toList();
+        selected.forEach(workspace -> Workspaces.requireExisting(skep, workspace, options.variableInputs()));
+        return skep.namedWorkspaces();
     }
 }

@@ -10,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Collects the next steps of a command's failures, so that each step is printed once, after the last error. This serves
@@ -37,6 +39,10 @@ public final class Advice {
             "swarm",
             "volume",
             "orphans");
+
+    /** The program's name in a suggested command that has no flags before it, and is not about all workspaces. */
+    private static final Pattern SUGGESTED_COMMAND =
+            Pattern.compile("(?<=`|[Rr]un: )skep(?=\\s+(?!workspace|explain)[a-z])");
 
     private final SkepCommand skep;
     private final SequencedSet<NextStep> steps = new LinkedHashSet<>();
@@ -86,6 +92,11 @@ public final class Advice {
     /** Returns a step as one line, for a message that includes it. */
     public String line(NextStep step) {
         return NextStepFormat.line(step, skep.invocation());
+    }
+
+    /** Returns a message in which each command that it suggests stays in this run's workspace. */
+    public String inWorkspace(String message) {
+        return SUGGESTED_COMMAND.matcher(message).replaceAll("$0" + Matcher.quoteReplacement(skep.workspaceFlag()));
     }
 
     /** Prints the steps, if there are any, and forgets them. */

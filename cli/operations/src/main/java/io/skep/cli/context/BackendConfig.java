@@ -40,8 +40,9 @@ import java.util.stream.Collectors;
  */
 public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings settings, StateEncryption encryption) {
 
-    /** Returns the configuration of the current workspace, evaluated with the variables from the command line. */
+    /** Returns the configuration of the current workspace, evaluated with the variables from the command line. It must exist. */
     public static BackendConfig current(SkepCommand skep, List<VariableInput> inputs) {
+        skep.requireWorkspace(inputs);
         return forWorkspace(skep.workspace(), skep, inputs);
     }
 
@@ -58,7 +59,8 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         Workspace workspace = skep.workspace();
         StateSettings settings =
                 settingsReader(skep, workspace).read(skep.directory(), plan.sources(), plan.variables(), inputs);
-        PlanWorkspace.check(plan, settings, skep.invocation());
+        PlanWorkspace.check(plan, settings, skep.invocationInDirectory());
+        skep.confirmWorkspace();
         return create(skep, workspace, settings.name().declared() ? settings : settings.withName(plan.topology()));
     }
 

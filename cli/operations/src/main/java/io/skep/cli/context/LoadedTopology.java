@@ -15,13 +15,11 @@ import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.config.scope.Holding;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanOptions;
-import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.secret.MountedFiles;
 import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.plan.StoredValues;
-import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.DiagnosticKind;
@@ -37,12 +35,12 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observations;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.TopologyWarnings;
 import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -63,9 +61,19 @@ import java.util.stream.Stream;
  * @param problems the errors and warnings
  * @param resolver computes the topology's sensitive and deferred values
  * @param reader the reader that loaded it, for further queries
+ * @param isFromState whether the topology was built from the state, because it could not be read
  */
 public record LoadedTopology(
-        Optional<Topology> topology, List<Diagnostic> problems, ValueResolver resolver, TopologyReader reader) {
+        Optional<Topology> topology,
+        List<Diagnostic> problems,
+        ValueResolver resolver,
+        TopologyReader reader,
+        boolean isFromState) {
+
+    LoadedTopology(
+            Optional<Topology> topology, List<Diagnostic> problems, ValueResolver resolver, TopologyReader reader) {
+        this(topology, problems, resolver, reader, /* isFromState= */ false);
+    }
 
     /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components components, List<VariableInput> inputs) {
@@ -126,7 +134,7 @@ public record LoadedTopology(
 
     /** Returns the policies of the latest evaluation. */
     public List<Policy> policies() {
-        return reader.policies();
+        return isFromState ? List.of() : reader.policies();
     }
 
     /** Returns the source files that have been read. */
@@ -211,70 +219,46 @@ public record LoadedTopology(
         return problems.stream().anyMatch(DiagnosticKind.PROVIDER_UNUSABLE::matches);
     }
 
-    /** Returns whether reading the topology failed only because variables, the environment or programs gave no value. */
-    public boolean lacksOnlyValues() {
-        List<Diagnostic> errors = problems.stream().filter(Diagnostic::isError).toList();
-        return !errors.isEmpty() && errors.stream().allMatch(LoadedTopology::isUnsetValue);
+    /** Returns whether variables, the environment, programs or files gave no value. Other errors may follow from that. */
+    public boolean lacksValues() {
+        return problems.stream().anyMatch(problem -> problem.isError() && isMissingInput(problem));
     }
 
-    static boolean isUnsetValue(Diagnostic problem) {
+    static boolean isMissingInput(Diagnostic problem) {
         return DiagnosticKind.VARIABLE_NOT_SET.matches(problem)
-                || LocalEnvironment.UNAVAILABLE.contains(problem.summary());
+                || LocalEnvironment.UNAVAILABLE.contains(problem.summary())
+                || problem.summary().equals(Outside.NO_SUCH_FILE);
     }
 
-    /** Returns whether the sensitive settings of the state's hosts and providers, such as API tokens, are at hand. */
-    public boolean canReachHosts(State state) {
-        DeferredValues values = DeferredValues.ofState(resolver, state);
-        try {
-            state.resources().values().stream()
-                    .filter(stored ->
-                            stored.address().is(Kinds.HOST) || stored.address().is(Kinds.PROVIDER))
-                    .forEach(stored -> values.reveal(stored.spec()));
-            return true;
-        } catch (UserError _) {
-            return false;
-        }
+    /** Returns a copy that does not say for which missing values the state stands in. */
+    public LoadedTopology withoutWarningsOfValues() {
+        List<Diagnostic> others = problems.stream()
+                .filter(problem -> !TopologyWarnings.VARIABLE_NOT_SET.matches(problem))
+                .filter(problem -> !TopologyWarnings.BLOCKS_LEFT_OUT.matches(problem))
+                .toList();
+        return new LoadedTopology(topology, others, resolver, reader, isFromState);
     }
 
     /**
      * Returns a copy whose topology is built from the state's resources and must not be planned. Errors about unusable
-     * providers and unset values become warnings, and all other diagnostics are dropped.
+     * providers become warnings, those about missing values become one, and all other diagnostics are dropped.
+     *
+     * @throws UserError if a host's login needs a sensitive variable that is not set
      */
     public LoadedTopology withState(State state, SkepCommand skep, List<VariableInput> inputs) {
-        SortedMap<Address, Resource> resources = new TreeMap<>();
-        state.resources().forEach((address, stored) -> {
-            // Leave out a resource with a secret, because the state has only the secret's digest. Commands then read
-            // that resource's secrets from the swarm, and hide them. Hosts and engines are kept even if they have
-            // secrets.
-            if (!address.isDeposed()
-                    && (address.is(Kinds.HOST)
-                            || address.is(Kinds.ENGINE)
-                            || !OpaqueValues.containsSecret(stored.spec()))) {
-                resources.put(address, new Resource(address, stored.spec(), stored.dependencies(), "the state"));
-            }
-        });
         SortedMap<String, String> sources = new TreeMap<>();
         files().stream()
                 .filter(file -> file.name().endsWith(".hcl") || !file.name().contains("/"))
                 .forEach(file -> sources.put(file.name(), file.text()));
+        ValueResolver ofSources = resolver(skep, skep.context().components().get(), sources, Map.of(), inputs);
+        StoredTopology stored = new StoredTopology(state);
+        stored.requireLogins(ofSources);
         return new LoadedTopology(
-                Optional.of(new Topology(state.topology(), resources, new TreeMap<>(), sources, new TreeMap<>(), "")),
-                problems.stream().flatMap(LoadedTopology::asWarningBesideState).toList(),
-                resolver(skep, skep.context().components().get(), sources, Map.of(), inputs),
-                reader);
-    }
-
-    private static Stream<Diagnostic> asWarningBesideState(Diagnostic problem) {
-        if (DiagnosticKind.PROVIDER_UNUSABLE.matches(problem)) {
-            return Stream.of(ProviderWarnings.PROVIDER_UNUSABLE
-                    .insteadOf(problem)
-                    .withHint("The state stands in for the topology. Run `skep validate` for details."));
-        } else if (isUnsetValue(problem)) {
-            return Stream.of(TopologyWarnings.VARIABLE_NOT_SET
-                    .insteadOf(problem)
-                    .withHint("The state stands in for the topology, so what ignore_changes hides counts as drift."));
-        }
-        return Stream.empty();
+                Optional.of(stored.toTopology(sources)),
+                StoredTopology.warningsFor(problems),
+                ofSources,
+                reader,
+                /* isFromState= */ true);
     }
 
     /** Returns the sources, for showing the lines that diagnostics refer to. */
@@ -393,16 +377,16 @@ public record LoadedTopology(
             Map<String, Value> savedValues,
             Collection<VariableInput> commandLineInputs,
             Diagnostics problems) {
-        List<VariableInput> inputs = new ArrayList<>(variableFiles(skep.directory()));
+        List<VariableInput> inputs = new ArrayList<>(variableFiles(skep));
         inputs.addAll(commandLineInputs);
         return new TopologyReader(components.blocks(), skep.environment(), problems)
                 .readSensitiveVariables(skep.directory(), sources, savedValues, inputs);
     }
 
     /** Returns the variable files that are loaded automatically. */
-    private static List<VariableInput> variableFiles(Path directory) {
+    private static List<VariableInput> variableFiles(SkepCommand skep) {
         return new TopologyFiles(new ArrayList<>(), new Diagnostics())
-                .variableFiles(directory).stream()
+                .variableFiles(skep.directory(), WorkspaceFiles.in(skep.environment())).stream()
                         .<VariableInput>map(VariableInput.VarFile::new)
                         .toList();
     }

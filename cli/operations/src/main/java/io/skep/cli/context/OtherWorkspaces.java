@@ -28,7 +28,7 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
         Workspace current = skep.workspace();
         TreeMap<String, String> workspaceByLineage = new TreeMap<>();
         TreeMap<String, String> readErrors = new TreeMap<>();
-        for (String name : Workspaces.ofBackendOrLocal(skep, inputs).names()) {
+        for (String name : Workspaces.ofBackendOrLocal(skep, current, inputs).names()) {
             if (name.equals(current.name())) {
                 continue;
             }
@@ -53,21 +53,21 @@ public record OtherWorkspaces(SortedMap<String, String> workspaceByLineage, Sort
     }
 
     /** Fails if the lineage belongs to another workspace, which owns the resources tagged with it. */
-    public void requireUnowned(String lineage, String program) {
+    public void requireUnowned(String lineage, SkepCommand skep) {
         String owner = workspaceByLineage.get(lineage);
         if (owner != null) {
             throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + owner
-                    + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + owner + " " + program + " plan");
+                    + "\". Nothing was changed. To inspect it, run: " + skep.invocationIn(owner) + " plan");
         }
     }
 
     /** Fails if another workspace's state is unreadable, because the lineage may belong to it. */
-    public void requireAllReadable(String lineage, String program) {
+    public void requireAllReadable(String lineage, SkepCommand skep) {
         if (!readErrors.isEmpty()) {
             String name = readErrors.firstKey();
             throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage
-                    + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " "
-                    + program + " recover\n" + readErrors.get(name));
+                    + " may belong to it. Nothing was changed. To repair that state, run: " + skep.invocationIn(name)
+                    + " recover\n" + readErrors.get(name));
         }
     }
 }

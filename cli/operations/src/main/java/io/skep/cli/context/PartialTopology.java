@@ -13,7 +13,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.eval.function.Outside;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.TopologyWarnings;
 import io.skep.swarm.service.image.KeptImagesType;
@@ -136,8 +135,7 @@ public record PartialTopology(
         KeptImagesType.restoreKeepImage(resources);
         return new Holding(
                 isNeeded,
-                problem -> LoadedTopology.isUnsetValue(problem)
-                        || problem.summary().equals(Outside.NO_SUCH_FILE),
+                LoadedTopology::isMissingInput,
                 resources,
                 state.map(State::outputs).orElseGet(TreeMap::new));
     }

@@ -6,12 +6,14 @@ import io.skep.cli.warning.ConsentGate;
 import io.skep.cli.warning.WarningLine;
 import io.skep.drivers.registry.BundledServices;
 import io.skep.plans.core.config.ProviderCatalog;
+import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.provider.CachedProviders;
 import io.skep.plans.provider.InstalledProviders;
 import io.skep.plans.provider.ProviderBlocks;
@@ -19,10 +21,13 @@ import io.skep.plans.provider.protocol.ProviderLauncher;
 import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.provider.protocol.SchemaCache;
 import io.skep.plans.text.Inspection;
+import io.skep.plans.text.Wording;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,8 +48,11 @@ public abstract class SkepCommand {
     /** Whether {@link #shortenProviderTimeout} was called. */
     private boolean impatient;
 
-    /** The variable assignment that precedes a suggested command to select this workspace, or an empty string. */
-    private String invocationPrefix = "";
+    /** The names that {@code -workspace} has given. */
+    private final SequencedSet<String> namedWorkspaces = new LinkedHashSet<>();
+
+    /** Whether the current workspace is known to be no typing error. */
+    private volatile boolean workspaceConfirmed;
 
     private volatile Optional<Workspace> pinnedWorkspace = Optional.empty();
     private volatile Optional<Consumer<String>> liveDisplay = Optional.empty();
@@ -59,7 +67,7 @@ public abstract class SkepCommand {
     }
 
     private static SkepCommand create(Path directory, String name, CommandContext context) {
-        return new SkepCommand(context) {
+        SkepCommand skep = new SkepCommand(context) {
             @Override
             protected Path chdir() {
                 return directory;
@@ -70,6 +78,8 @@ public abstract class SkepCommand {
                 return name;
             }
         };
+        skep.confirmWorkspace();
+        return skep;
     }
 
     /** Returns the working directory as the user wrote it, which is empty without {@code -chdir}. */
@@ -85,8 +95,6 @@ public abstract class SkepCommand {
 
     /** Returns a command that works in another workspace of the same directory, with its own output. */
     public SkepCommand inWorkspace(String name, CommandContext outputs) {
-        Map<String, String> environment = new TreeMap<>(context.environment());
-        environment.put(Workspace.VARIABLE, name);
         SkepCommand skep = create(
                 chdir(),
                 commandName(),
@@ -94,12 +102,12 @@ public abstract class SkepCommand {
                         outputs.in(),
                         outputs.out(),
                         outputs.err(),
-                        environment,
+                        context.environment(),
                         outputs.terminal(),
                         context.clock(),
                         context.components(),
                         context.redactor()));
-        skep.invocationPrefix = Workspace.VARIABLE + "=" + name + " ";
+        skep.nameWorkspace(name);
         return skep;
     }
 
@@ -118,9 +126,43 @@ public abstract class SkepCommand {
         return workspace().directory();
     }
 
-    /** Returns the current workspace. */
+    /** Records a name that {@code -workspace} has given. It takes precedence over the environment and the selection. */
+    public void nameWorkspace(String name) {
+        namedWorkspaces.add(name);
+    }
+
+    /** Returns the names that {@code -workspace} has given. */
+    public List<String> namedWorkspaces() {
+        return List.copyOf(namedWorkspaces);
+    }
+
+    /** Returns the current workspace. Fails if {@code -workspace} names several. */
     public Workspace workspace() {
-        return pinnedWorkspace.orElseGet(() -> Workspace.current(directory(), context.environment()));
+        if (namedWorkspaces.size() > 1) {
+            throw new UserError("This command works in one workspace, but -workspace names "
+                    + Wording.list(namedWorkspaces, 5) + ". Run it once for each.");
+        }
+        return pinnedWorkspace.orElseGet(() -> namedWorkspaces.isEmpty()
+                ? Workspace.current(directory(), context.environment())
+                : workspaceNamed(namedWorkspaces.getFirst()));
+    }
+
+    /** Returns a workspace of this directory, which may not exist. */
+    public Workspace workspaceNamed(String name) {
+        return Workspace.of(name, directory().resolve(Workspace.SKEP_DIRECTORY));
+    }
+
+    /** Fails if the current workspace does not exist, so that a mistyped name is not taken for a new cluster. */
+    public void requireWorkspace(List<VariableInput> inputs) {
+        if (!workspaceConfirmed) {
+            Workspaces.requireExisting(this, workspace(), inputs);
+            confirmWorkspace();
+        }
+    }
+
+    /** Records that the current workspace is meant, even if it has nothing here or in the backend yet. */
+    void confirmWorkspace() {
+        workspaceConfirmed = true;
     }
 
     /** Stays in the current workspace, even if the user selects another while this command runs. */
@@ -228,11 +270,32 @@ public abstract class SkepCommand {
         stateEncrypted = encrypted;
     }
 
-    /** Returns the command prefix that runs skep in the same directory, such as {@code ./skep -chdir=shop}. */
+    /** Returns the command prefix that runs skep in the same directory and workspace, such as {@code ./skep -chdir=shop}. */
     public String invocation() {
+        return invocationInDirectory() + workspaceFlag();
+    }
+
+    /** Returns the command prefix that runs skep in another workspace of the same directory. */
+    public String invocationIn(String workspace) {
+        return invocationInDirectory() + " -workspace=" + workspace;
+    }
+
+    /** Returns the command prefix that runs skep in the same directory, and names no workspace. */
+    public String invocationInDirectory() {
         String executable = isStartedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
-        String program = invocationPrefix + quoteAll(List.of(executable));
+        String program = quoteAll(List.of(executable));
         return chdir().toString().isEmpty() ? program : program + " -chdir=" + quoteAll(List.of(chdir().toString()));
+    }
+
+    /**
+     * Returns the flag that keeps a suggested command in this run's workspace, after a space. It is empty for the workspace that
+     * {@code skep workspace select} has chosen, because the next command is in that one anyway.
+     */
+    String workspaceFlag() {
+        String name = namedWorkspaces.isEmpty()
+                ? context.environment().getOrDefault(Workspace.VARIABLE, "")
+                : String.join(",", namedWorkspaces);
+        return name.isEmpty() ? "" : " -workspace=" + quoteAll(List.of(name));
     }
 
     /** Returns a path for display: relative to the directory that skep was started in, if the file is inside it. */

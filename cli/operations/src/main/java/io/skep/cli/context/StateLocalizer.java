@@ -70,6 +70,10 @@ public final class StateLocalizer {
         plan.desired().forEach((address, resource) -> configuredSpecs.put(address, resource.spec()));
     }
 
+    public Optional<State> lastLoadedState() {
+        return lastLoadedState;
+    }
+
     /** Returns a store that localizes every state that it loads. */
     public StateStore wrap(StateStore store) {
         return DecoratedStore.localized(store, this::localize);

@@ -11,6 +11,10 @@ import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.topology.WorkspaceFiles;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -21,6 +25,8 @@ import java.util.TreeSet;
  * {@code .skep}. With a remote backend, workspaces are registered in the backend.
  */
 public final class Workspaces {
+
+    private static final System.Logger LOG = System.getLogger(Workspaces.class.getName());
 
     private final Workspace current;
     private final Optional<RemoteWorkspaces> remote;
@@ -41,7 +47,11 @@ public final class Workspaces {
 
     /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if its configuration is incomplete or it denies access. */
     public static Workspaces of(SkepCommand skep, List<VariableInput> inputs) {
-        Workspace current = skep.workspace();
+        return of(skep, skep.workspace(), inputs);
+    }
+
+    /** Like {@link #of(SkepCommand, List)}, for the backend that the variables of the given workspace configure. */
+    public static Workspaces of(SkepCommand skep, Workspace current, List<VariableInput> inputs) {
         StateSettings settings = BackendConfig.settings(current, skep, inputs);
         BackendType.BackendContext environment = BackendConfig.backendEnvironment(skep);
         return new Workspaces(
@@ -55,9 +65,9 @@ public final class Workspaces {
      * This fallback is needed because scripts select a workspace before they supply the backend's variables, and
      * because a pipeline's credentials may be limited to one workspace.
      */
-    public static Workspaces ofBackendOrLocal(SkepCommand skep, List<VariableInput> inputs) {
+    public static Workspaces ofBackendOrLocal(SkepCommand skep, Workspace current, List<VariableInput> inputs) {
         try {
-            return of(skep, inputs);
+            return of(skep, current, inputs);
         } catch (UserError e) {
             skep.context()
                     .err()
@@ -66,6 +76,63 @@ public final class Workspaces {
                                     + e.getMessage())));
             return local(skep);
         }
+    }
+
+    /**
+     * Fails unless a workspace has a directory in this checkout, or a state or an entry in the backend. Its own state is tried before
+     * the list, because a pipeline's credentials may be limited to that state.
+     */
+    public static void requireExisting(SkepCommand skep, Workspace workspace, List<VariableInput> inputs) {
+        if (workspace.isDefault() || Files.isDirectory(workspace.directory())) {
+            return;
+        }
+        try {
+            StateSettings settings = BackendConfig.settings(workspace, skep, inputs);
+            if (settings.backend().isPresent()
+                    && Backends.hasRemoteState(settings, BackendConfig.backendEnvironment(skep))) {
+                return;
+            }
+        } catch (UserError unreachable) {
+            // The backend's variables may be in the file of the workspace that was meant.
+            rejectIfMistyped(skep, workspace);
+            throw unreachable;
+        }
+        SortedSet<String> names = knownNames(skep, workspace, inputs);
+        if (!names.contains(workspace.name())) {
+            throw missing(skep, workspace, names);
+        }
+    }
+
+    /** Fails if this checkout knows no workspace of that name, but a similar one. Serves the commands that contact no backend. */
+    public static void rejectIfMistyped(SkepCommand skep, Workspace workspace) {
+        if (workspace.isDefault()) {
+            return;
+        }
+        SortedSet<String> likely = workspace.names();
+        likely.addAll(WorkspaceFiles.namesOfVariableFiles(skep.directory()));
+        if (!likely.contains(workspace.name())
+                && NameSuggester.closest(workspace.name(), likely).isPresent()) {
+            throw missing(skep, workspace, likely);
+        }
+    }
+
+    /** Returns the workspaces of this checkout, and those of the backend if it lets this run list them. */
+    public static SortedSet<String> knownNames(SkepCommand skep, Workspace current, List<VariableInput> inputs) {
+        SortedSet<String> names = current.names();
+        try {
+            names.addAll(of(skep, current, inputs).names());
+        } catch (UserError denied) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot list the backend's workspaces", denied);
+        }
+        return names;
+    }
+
+    /** Returns the error for a workspace that is not among the given ones. */
+    public static UserError missing(SkepCommand skep, Workspace workspace, SortedSet<String> names) {
+        String name = workspace.name();
+        String hint = NameSuggester.hint(name, names).orElse("This topology has " + Wording.list(names, 10) + ".");
+        return new UserError("Workspace \"" + name + "\" does not exist. " + hint + " To create it, run `"
+                + skep.invocationInDirectory() + " workspace new " + name + "`.");
     }
 
     /** Returns the workspaces in the local {@code .skep} directory, without contacting the backend. */
@@ -117,7 +184,8 @@ public final class Workspaces {
      * @param command the command to repeat for them, such as {@code state migrate}
      */
     public static void warnOfOthers(SkepCommand skep, List<VariableInput> inputs, String command) {
-        SortedSet<String> others = new TreeSet<>(ofBackendOrLocal(skep, inputs).names());
+        SortedSet<String> others =
+                new TreeSet<>(ofBackendOrLocal(skep, skep.workspace(), inputs).names());
         others.addAll(skep.workspace().names());
         others.remove(skep.workspace().name());
         if (!others.isEmpty()) {
@@ -125,13 +193,14 @@ public final class Workspaces {
                     .err()
                     .println("Note: This is the state of workspace \""
                             + skep.workspace().name() + "\" only. To move the others (" + String.join(", ", others)
-                            + "), run `" + Workspace.VARIABLE + "=NAME " + skep.invocation() + " " + command
+                            + "), run `" + skep.invocationIn("NAME") + " " + command
                             + "` for each.");
         }
     }
 
-    /** Registers a workspace in the remote backend, if there is one, so that other users can see it. */
-    public void register(Workspace workspace) {
+    /** Creates a workspace's directory. Also registers it in the remote backend, if there is one, so that other users can see it. */
+    public void create(Workspace workspace) {
+        workspace.create();
         remote.filter(_ -> !workspace.isDefault())
                 .ifPresent(backend -> backend.registry().add(workspace.name()));
     }

@@ -20,7 +20,11 @@ public final class NextStepFormat {
         return switch (step) {
             case NextStep.RunSkep(List<String> arguments) -> invocation + " " + Command.quoteAll(arguments);
             case NextStep.RunOnHost(String host, String command) -> "On " + host + ", run: " + command;
-            case NextStep.Manual(String instruction) -> instruction.replace("`skep ", "`" + invocation + " ");
+            case NextStep.Manual(String instruction) ->
+                instruction
+                        .replace("`skep ", "`" + invocation + " ")
+                        // These commands name their workspace themselves.
+                        .replaceAll(" -workspace=\\S+(?= workspace )", "");
         };
     }
 

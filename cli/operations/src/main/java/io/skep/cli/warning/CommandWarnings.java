@@ -81,7 +81,7 @@ public final class CommandWarnings {
                     "Cannot read a workspace's state",
                     "`skep orphans` cannot read the state of another workspace, so it may list that workspace's"
                             + " hosts as orphans. It destroys nothing while that is so.",
-                    "Set `SKEP_WORKSPACE` to that workspace, and supply its key or repair its state with `skep"
+                    "Name that workspace with `-workspace`, and supply its key or repair its state with `skep"
                             + " recover`.")
             .outsidePlans();
 

@@ -1,6 +1,7 @@
 package io.skep.cli.warning;
 
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
@@ -21,6 +22,8 @@ public final class EditedSources {
      */
     public static List<Diagnostic> check(Plan plan, Path directory) {
         List<String> edited = plan.sources().entrySet().stream()
+                // The entry in .skep names the plan's workspace, and is not the file that selects one.
+                .filter(source -> !source.getKey().equals(PlanWorkspace.SOURCE))
                 .filter(source -> differs(directory.resolve(source.getKey()), source.getValue()))
                 .map(source -> source.getKey().replaceFirst("^\\./", ""))
                 .toList();

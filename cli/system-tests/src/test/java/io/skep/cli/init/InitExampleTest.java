@@ -135,7 +135,7 @@ class InitExampleTest {
         assertThat(directory.resolve("README.md")).hasContent("mine");
         assertThat(Files.readAllLines(directory.resolve(".gitignore")))
                 .startsWith(".skep/", "build")
-                .containsOnlyOnce(".skep/", "*.plan");
+                .containsOnlyOnce(".skep/", "*.plan", "*.skepvars", ".env", ".env.*");
     }
 
     @ParameterizedTest

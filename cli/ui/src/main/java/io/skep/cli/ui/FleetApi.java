@@ -42,8 +42,7 @@ public final class FleetApi {
         FleetReadings readings = watcher.poll();
         if (!rendered.equals(Optional.of(readings))) {
             Workspace workspace = skep.workspace();
-            String invocation = (workspace.isDefault() ? "" : Workspace.VARIABLE + "=" + workspace.name() + " ")
-                    + skep.invocation();
+            String invocation = workspace.isDefault() ? skep.invocation() : skep.invocationIn(workspace.name());
             document = json.writeValueAsBytes(FleetPage.of(readings, workspace.name(), invocation, now()));
             rendered = Optional.of(readings);
         }

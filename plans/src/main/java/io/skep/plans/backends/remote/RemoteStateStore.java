@@ -13,7 +13,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.warning.PlanWarnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -63,7 +62,7 @@ public final class RemoteStateStore extends BackendStateStore {
 
     /**
      * Registers the workspace in the backend, then acquires the lock. A workspace may be unregistered if an earlier
-     * release created it or it was selected with {@code SKEP_WORKSPACE}.
+     * release created it, or the backend could not be reached then.
      */
     @Override
     public StateLock lock(String operation, Duration timeout) throws InterruptedException {
@@ -75,9 +74,7 @@ public final class RemoteStateStore extends BackendStateStore {
                 registry.get().add(workspace);
             } catch (UserError | StateLockedException e) {
                 // Only warn: a CI pipeline's credentials may be limited to the state of its own workspace.
-                warn(PlanWarnings.WORKSPACE_NOT_REGISTERED.of("The workspace \"" + workspace
-                        + "\" cannot be registered in the backend, so other checkouts may not list it. "
-                        + e.getMessage()));
+                warn(WorkspaceRegistry.refusal(workspace, e));
             }
         }
         return super.lock(operation, timeout);

@@ -1,6 +1,8 @@
 package io.skep.plans.backends.remote;
 
 import io.skep.plans.core.store.Backend;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.warning.PlanWarnings;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -33,6 +35,12 @@ public final class WorkspaceRegistry {
         if (!backend.exists(PREFIX + workspace)) {
             backend.create(PREFIX + workspace, new byte[0]);
         }
+    }
+
+    /** Returns the warning for a workspace that the backend did not let this run register. */
+    public static Diagnostic refusal(String workspace, RuntimeException cause) {
+        return PlanWarnings.WORKSPACE_NOT_REGISTERED.of("The workspace \"" + workspace
+                + "\" cannot be registered in the backend, so other checkouts may not list it. " + cause.getMessage());
     }
 
     /** Removes a workspace's entry, but not its state. */

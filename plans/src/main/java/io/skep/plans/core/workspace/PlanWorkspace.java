@@ -18,7 +18,7 @@ public final class PlanWorkspace {
      * The name of the extra source file. No topology file can have this name. The file is absent from plans of the
      * default workspace and from plans saved by earlier releases.
      */
-    private static final String SOURCE = ".skep/workspace";
+    public static final String SOURCE = ".skep/workspace";
 
     private PlanWorkspace() {}
 
@@ -33,14 +33,19 @@ public final class PlanWorkspace {
         return topology.withSources(sources);
     }
 
+    /** Returns the workspace of a plan, unless that is the default one. */
+    public static Optional<String> of(Plan plan) {
+        return Optional.ofNullable(plan.sources().get(SOURCE));
+    }
+
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */
     public static void check(Plan plan, StateSettings settings, String program) {
-        String workspace = Optional.ofNullable(plan.sources().get(SOURCE))
-                .orElseGet(() -> workspaceFromName(plan.topology(), settings));
+        String workspace = of(plan).orElseGet(() -> workspaceFromName(plan.topology(), settings));
         if (!workspace.equals(settings.workspace())) {
             throw new StalePlanException("The plan was created in the workspace \"" + workspace + "\", but \""
-                    + settings.workspace() + "\" is selected. Nothing was changed. Set " + Workspace.VARIABLE + "="
-                    + workspace + ", or run: " + program + " workspace select " + workspace);
+                    + settings.workspace() + "\" is selected. Nothing was changed. Pass -workspace=" + workspace
+                    + ", set " + Workspace.VARIABLE + "=" + workspace + ", or run: " + program + " workspace select "
+                    + workspace);
         }
     }
 

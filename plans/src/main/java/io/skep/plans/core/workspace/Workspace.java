@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * One of several clusters created from the same topology, each with its own state. The current workspace is named by
- * {@code SKEP_WORKSPACE}, otherwise by the file that {@code skep workspace select} writes, and is otherwise {@code
+ * {@code -workspace} or {@code SKEP_WORKSPACE}, otherwise by the file that {@code skep workspace select} writes, and is otherwise {@code
  * default}.
  *
  * @param name the workspace's name
@@ -27,11 +27,14 @@ public record Workspace(String name, Path skepDirectory) {
 
     public static final String DEFAULT = "default";
 
+    /** The directory beside the topology that has skep's files. */
+    public static final String SKEP_DIRECTORY = ".skep";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,30}");
 
     /** Returns the current workspace of a topology's directory. */
     public static Workspace current(Path directory, Map<String, String> environment) {
-        Path skepDirectory = directory.resolve(".skep");
+        Path skepDirectory = directory.resolve(SKEP_DIRECTORY);
         String override = environment.getOrDefault(VARIABLE, "");
         return of(override.isEmpty() ? readSelection(skepDirectory) : override, skepDirectory);
     }
@@ -66,10 +69,19 @@ public record Workspace(String name, Path skepDirectory) {
         return names;
     }
 
-    /** Makes this the current workspace, creating its directory if necessary. */
-    public void select() {
+    /** Creates the workspace's directory, unless it exists. */
+    public void create() {
         try {
             Files.createDirectories(directory());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot create workspace " + name, e);
+        }
+    }
+
+    /** Makes this the current workspace, creating its directory if necessary. */
+    public void select() {
+        create();
+        try {
             Path temporary = Files.createTempFile(skepDirectory, "workspace", ".new");
             Files.writeString(temporary, name + "\n");
             AtomicFile.moveIntoPlace(temporary, skepDirectory.resolve("workspace"));

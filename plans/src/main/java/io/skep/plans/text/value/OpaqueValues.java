@@ -144,6 +144,22 @@ public final class OpaqueValues {
                 : value;
     }
 
+    /** Returns a stored spec without the secrets that it has only a digest of, for a step that must not need their variables. */
+    public static Entries withoutMasked(Entries spec) {
+        return (Entries) dropMasked(spec);
+    }
+
+    private static Value dropMasked(Value value) {
+        return switch (mapElements(value, OpaqueValues::dropMasked)) {
+            case Masked _ -> Value.NOTHING;
+            case Items(var items) ->
+                new Items(items.stream()
+                        .filter(item -> !(item instanceof Value.Nothing))
+                        .toList());
+            case Value other -> other;
+        };
+    }
+
     /** Returns the parts of a value that are neither lists nor maps. A secret is one part, whatever it contains. */
     public static Stream<Value> leaves(Value value) {
         return switch (value) {

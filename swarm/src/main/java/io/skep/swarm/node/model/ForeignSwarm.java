@@ -12,6 +12,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.OwningWorkspace;
 import io.skep.swarm.manager.SwarmDirectory;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,12 @@ public final class ForeignSwarm {
     private static List<NextStep> nextSteps(
             ReadContext context, Address node, Membership membership, Optional<String> owner)
             throws RemoteException, InterruptedException {
+        List<NextStep> ofWorkspace = new ArrayList<>(OwningWorkspace.steps(context, owner.orElse("")));
+        if (!ofWorkspace.isEmpty()) {
+            ofWorkspace.add(NextStep.manual("If \"" + owner.orElseThrow()
+                    + "\" is a topology of its own, add this application to that one: " + ADD_STACK));
+            return ofWorkspace;
+        }
         if (!context.outputs(Kinds.SWARM).isEmpty()) {
             return SwarmDirectory.stepsToLeave(context, node, membership);
         }

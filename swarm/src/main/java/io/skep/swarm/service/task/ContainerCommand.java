@@ -17,9 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  * connection fails, the command keeps running in the container until it exits.
  *
  * @param args the command and its arguments, which are not interpreted by a shell
+ * @param env variables to set as {@code NAME=VALUE}, or to unset as {@code NAME}. The engine keeps them only in memory.
  * @param input the command's standard input, or empty to attach none
  */
-public record ContainerCommand(String container, List<String> args, Optional<InputStream> input) {
+public record ContainerCommand(String container, List<String> args, List<String> env, Optional<InputStream> input) {
 
     private static final Duration TIMEOUT = Duration.ofDays(365);
 
@@ -28,6 +29,7 @@ public record ContainerCommand(String container, List<String> args, Optional<Inp
 
     public ContainerCommand {
         args = List.copyOf(args);
+        env = List.copyOf(env);
     }
 
     /**
@@ -55,6 +57,9 @@ public record ContainerCommand(String container, List<String> args, Optional<Inp
                 .put("DetachKeys", DETACH_KEYS);
         ArrayNode command = request.putArray("Cmd");
         args.forEach(command::add);
+        if (!env.isEmpty()) {
+            env.forEach(request.putArray("Env")::add);
+        }
         String id = engine.create(ApiPath.to("/containers", container, "exec"), request);
         return new ExecInstance(engine, id, terminal.put("Detach", false), input);
     }

@@ -9,6 +9,7 @@ import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.Beside;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.WarningType;
 import io.skep.swarm.stack.compose.variables.EnvFile;
 import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
@@ -19,6 +20,7 @@ import io.skep.swarm.stack.compose.yaml.ComposeYamlReader;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.warning.StackWarnings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -251,9 +253,30 @@ public final class ComposeReader {
             ComposeVariables variables, List<String> paths, boolean required, SourceRange location) {
         Map<String, FileVariable> found = new TreeMap<>();
         for (String path : paths) {
-            found.putAll(readFileVariables(path, required, variables, found, location));
+            for (EnvFileChoice file : envFilesFor(path, required, paths)) {
+                found.putAll(readFileVariables(file.path(), file.required(), variables, found, location));
+            }
         }
         return variables.withFallback(found);
+    }
+
+    /** An env file to read. */
+    public record EnvFileChoice(String path, boolean required) {}
+
+    /**
+     * Returns what to read for one of the listed env files. A {@code .env} is followed by the workspace's own file, and is not
+     * required if that exists. A list that names the workspace's file keeps its order.
+     */
+    public List<EnvFileChoice> envFilesFor(String path, boolean required, List<String> listed) {
+        Optional<String> own =
+                WorkspaceFiles.in(files.environment()).envFileAfter(path).filter(file -> !listed.contains(file));
+        if (own.isEmpty()) {
+            return List.of(new EnvFileChoice(path, required));
+        }
+        uses.addWorkspaceFile(own.get());
+        return List.of(
+                new EnvFileChoice(path, required && !Files.exists(files.path(own.get()))),
+                new EnvFileChoice(own.get(), /* required= */ false));
     }
 
     /** Adds the variables of env files, and makes the variables with these names sensitive. */

@@ -38,6 +38,7 @@ public final class VariableUses {
     private final Map<SourceRange, List<Expansion>> expansions = new HashMap<>();
     private final Map<SourceRange, Set<Use>> byPlace = new HashMap<>();
     private final Set<String> missingFiles = new HashSet<>();
+    private final Set<String> workspaceFiles = new HashSet<>();
 
     void add(SourceRange place, Use use) {
         byPlace.computeIfAbsent(place, _ -> new HashSet<>()).add(use);
@@ -72,6 +73,15 @@ public final class VariableUses {
 
     void addMissingFile(String path) {
         missingFiles.add(path);
+    }
+
+    void addWorkspaceFile(String path) {
+        workspaceFiles.add(path);
+    }
+
+    /** Returns the env files that were looked for only because they are named after the workspace. */
+    public Set<String> workspaceFiles() {
+        return Set.copyOf(workspaceFiles);
     }
 
     public Set<String> missingFiles() {

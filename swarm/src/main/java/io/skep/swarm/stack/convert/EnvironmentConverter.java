@@ -117,11 +117,24 @@ final class EnvironmentConverter {
         return added;
     }
 
+    private static String pathOf(YamlNode file) {
+        return YamlNode.longSyntax(file, "path").text("path").orElse("");
+    }
+
     private void addEnvFile(YamlNode file) {
         Mapping options = YamlNode.longSyntax(file, "path");
-        SourceRange location = file.range();
-        String path = options.text("path").orElse("");
         boolean isRaw = options.text("format").filter("raw"::equals).isPresent();
+        boolean required = options.text("required").filter("false"::equals).isEmpty();
+        List<String> listed = service.definition().items("env_file").stream()
+                .map(EnvironmentConverter::pathOf)
+                .toList();
+        service.stack()
+                .reader()
+                .envFilesFor(pathOf(file), required, listed)
+                .forEach(choice -> addEnvFile(choice.path(), choice.required(), isRaw, file.range()));
+    }
+
+    private void addEnvFile(String path, boolean required, boolean isRaw, SourceRange location) {
         Map<String, String> own = ownVariables();
         Map<String, Value> earlier = Map.copyOf(environment);
         service.stack()
@@ -129,7 +142,7 @@ final class EnvironmentConverter {
                 .readEnvFile(
                         path,
                         isRaw ? EnvFormat.RAW : EnvFormat.SERVICE,
-                        options.text("required").filter("false"::equals).isEmpty(),
+                        required,
                         own.isEmpty() ? variables : variables.withProcessVariables(own),
                         name -> Optional.ofNullable(envFileTexts.get(name)),
                         location)

@@ -2,11 +2,14 @@ package io.skep.swarm.stack.local;
 
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.trigger.Trigger;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.WorkspaceFiles;
+import io.skep.swarm.image.build.LeftOutFiles;
 import io.skep.swarm.image.context.BuildContext;
 import io.skep.swarm.image.context.DockerfileCopies;
 import io.skep.swarm.stack.compose.FilePaths;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,13 +34,17 @@ import java.util.stream.Stream;
  * @param paths the stack's Compose files
  */
 public record CopiedSecrets(EvaluatedBlock stack, String stackName, List<String> paths, Mapping model) {
+    private static final Pattern ENV_FILE_OF_WORKSPACE =
+            Pattern.compile("\\.env\\.(?!(example|sample|template|dist|defaults?)$)[\\w-]+");
 
     /** Reports such files of a service that has a build. */
     public void check(String name, Mapping service) {
         Mapping build = service.mapping("build");
         Path context = stack.files().path(build.text("context").orElse(FilePaths.directoryOf(paths.getFirst())));
+        List<Path> leftOut = LeftOutFiles.ofOtherWorkspaces(context, stack.files());
         List<Path> inContext = secretFiles()
                 .map(stack.files()::path)
+                .filter(file -> !leftOut.contains(file))
                 .filter(file -> file.startsWith(context)
                         && Files.isRegularFile(file)
                         && file.toFile().length() > 0)
@@ -72,7 +80,20 @@ public record CopiedSecrets(EvaluatedBlock stack, String stackName, List<String>
                 .flatMap(service -> service.items("env_file").stream())
                 .flatMap(file -> YamlNode.longSyntax(file, "path").text("path").stream());
         Stream<String> secrets = definitions("secrets").flatMap(secret -> secret.text("file").stream());
-        return Stream.of(interpolated, ofServices, secrets).flatMap(files -> files);
+        return Stream.of(interpolated, ofServices, secrets)
+                .flatMap(files -> files)
+                .flatMap(path -> Stream.concat(Stream.of(path), ofWorkspaces(path)));
+    }
+
+    /** Returns the files that a workspace would read after an env file. A fresh checkout does not know which workspaces exist. */
+    private Stream<String> ofWorkspaces(String path) {
+        if (WorkspaceFiles.in(stack.files().environment()).envFileAfter(path).isEmpty()) {
+            return Stream.empty();
+        }
+        return LocalDirectory.list(stack.files().path(FilePaths.directoryOf(path))).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> ENV_FILE_OF_WORKSPACE.matcher(name).matches())
+                .map(new FilePaths(FilePaths.directoryOf(path))::rebase);
     }
 
     private Stream<Mapping> definitions(String section) {

@@ -87,7 +87,8 @@ public final class ExecCommand extends TopologyCommand {
             throw new UserError(
                     "-tty opens a terminal in a task. Run `skep exec -service=SERVICE -tty -- COMMAND`. For a shell on a host, run `skep ssh HOST`.");
         }
-        TaskCommand inTask = new TaskCommand(skep().context(), options.output().json(), stdin, tty);
+        TaskCommand inTask =
+                new TaskCommand(skep().context(), options.output().json(), stdin, tty, /* env= */ List.of());
         if (service != null && (all || hostNames.size() > 1)) {
             throw new UserError(
                     "-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");

@@ -13,7 +13,9 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.document.OneOff;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  skep run -service=web -- ./manage.py migrate",
+            "  skep run -service=web -e DRY_RUN=1 -e API_TOKEN -- ./backfill",
             "  skep run -service=web -tty -- sh",
             "  skep run -service=web -- ./import < users.csv"
         })
@@ -57,6 +60,12 @@ public final class RunCommand extends TopologyCommand {
             paramLabel = "PROGRAM",
             description = "Replace the service's entrypoint. An empty value removes it.")
     private @Nullable String entrypoint;
+
+    @Option(
+            names = {"-e", "--env"},
+            paramLabel = "NAME[=VALUE]",
+            description = "Set a variable for the command. Without a value, take it from the environment. Repeatable.")
+    private final List<String> env = new ArrayList<>();
 
     @Option(
             names = {"-i", "--stdin"},
@@ -101,7 +110,8 @@ public final class RunCommand extends TopologyCommand {
             throw new UserError(
                     "Specify a service: `skep run -service=SERVICE -- COMMAND`. To create or update what the topology describes, run `skep apply`.");
         }
-        TaskCommand inTask = new TaskCommand(skep().context(), options.output().json(), stdin, tty || stdinAndTty);
+        TaskCommand inTask =
+                new TaskCommand(skep().context(), options.output().json(), stdin, tty || stdinAndTty, variables());
         int exitCode = SwarmQuery.run(options, (_, access) -> {
             List<String> removed = OneOffContainer.removeAbandoned(access);
             removed.forEach(leftover -> printRemark("Removed " + leftover + ", which an earlier run had left behind."));
@@ -115,6 +125,21 @@ public final class RunCommand extends TopologyCommand {
             return ExitCode.SUCCESS;
         });
         return exitCode == ExitCode.SUCCESS.number() ? commandExitCode : exitCode;
+    }
+
+    /** As under {@code docker run}, the last value of a name counts, and a name that the environment lacks is unset. */
+    private List<String> variables() {
+        Map<String, String> byName = new LinkedHashMap<>();
+        for (String variable : env) {
+            String name = variable.split("=", 2)[0];
+            if (name.isBlank()) {
+                throw new UserError(
+                        "-e needs a name: -e NAME=VALUE, or -e NAME to take the value from the environment.");
+            }
+            String inherited = skep().context().environment().get(name);
+            byName.put(name, variable.contains("=") || inherited == null ? variable : name + "=" + inherited);
+        }
+        return List.copyOf(byName.values());
     }
 
     private int run(OneOffContainer container, TaskCommand inTask) throws RemoteException, InterruptedException {

@@ -44,7 +44,8 @@ public final class ScpCommand extends TopologyCommand {
 
     @Override
     public Integer call() throws Exception {
-        return options.run(session -> session.withTopologyOrState((_, loaded) -> copy(session, loaded)));
+        skep().shortenProviderTimeout();
+        return options.run(session -> session.withoutNeedingVariables((_, loaded) -> copy(session, loaded)));
     }
 
     private ExitCode copy(CommandSession session, LoadedTopology loaded) throws InterruptedException {

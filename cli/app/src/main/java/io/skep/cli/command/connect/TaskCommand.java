@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the user's command in a task's container, joined to skep's own input and output. */
-record TaskCommand(CommandContext context, boolean json, boolean stdin, boolean tty) {
+record TaskCommand(CommandContext context, boolean json, boolean stdin, boolean tty, List<String> env) {
 
     TaskCommand {
         if (tty && json) {
@@ -28,7 +28,7 @@ record TaskCommand(CommandContext context, boolean json, boolean stdin, boolean 
     int run(SelectedTask target, List<String> command) throws RemoteException, InterruptedException {
         EngineApi engine = target.engine();
         Optional<InputStream> input = Optional.of(context.in()).filter(_ -> stdin || tty);
-        ContainerCommand inContainer = new ContainerCommand(target.task().containerId(), command, input);
+        ContainerCommand inContainer = new ContainerCommand(target.task().containerId(), command, env, input);
         Optional<StandardOutput> screen = tty ? screen() : Optional.empty();
         ExecReporter reporter = ExecReporter.of(context, json);
         reporter.reportTaskLocation(target.location());

@@ -57,12 +57,11 @@ public final class StatusCommand extends TopologyCommand {
         if (prometheus && options.output().json()) {
             throw new UserError("Use either -prometheus or -json.");
         }
-        if (prometheus && workspaces.isSet()) {
-            throw new UserError(
-                    "-prometheus describes one workspace. Run the command for each, with SKEP_WORKSPACE=NAME.");
+        if (prometheus && workspaces.selectsSeveral(skep())) {
+            throw new UserError("-prometheus describes one workspace. Run the command for each, with -workspace=NAME.");
         }
         CommandSession.SessionAction action =
-                session -> session.withoutNeedingVariables((topology, loaded) -> showStatus(session, topology, loaded));
+                session -> session.withTopologyOrState((topology, loaded) -> showStatus(session, topology, loaded));
         return prometheus
                 ? options.runReportingToStandardError(action)
                 : workspaces.run(options, WorkspaceOptions.Use.EXISTING, false, action);
@@ -70,6 +69,10 @@ public final class StatusCommand extends TopologyCommand {
 
     private ExitCode showStatus(CommandSession session, Topology topology, LoadedTopology loaded)
             throws InterruptedException {
+        String workspace = session.skep().workspace().name();
+        if (!prometheus && !options.output().json()) {
+            session.announceWorkspace();
+        }
         // Read before and after the state, because an apply may end or start in between.
         Optional<RunningOperation> operation =
                 RunningOperation.read(session.backend().store());
@@ -79,7 +82,7 @@ public final class StatusCommand extends TopologyCommand {
                     prometheus
                             ? metrics(topology, state).render()
                             : options.output().json()
-                                    ? JsonWriter.toJson(StatusJson.empty())
+                                    ? JsonWriter.toJson(StatusJson.empty().with("workspace", workspace))
                                     : "No resources are in the state. Run `"
                                             + session.skep().invocation()
                                             + " apply` to create the topology's resources.");
@@ -102,7 +105,8 @@ public final class StatusCommand extends TopologyCommand {
         String invocation = session.skep().invocation();
         TextWidth width = skep().context().width();
         if (options.output().json()) {
-            print(JsonWriter.toJson(StatusJson.of(cluster, ProblemsView.of(health, invocation, width))));
+            print(JsonWriter.toJson(StatusJson.of(cluster, ProblemsView.of(health, invocation, width))
+                    .with("workspace", workspace)));
         } else {
             StatusView view = new StatusView(cluster, health);
             // The display prints its summary of the refresh first, so the verdict is the last line.

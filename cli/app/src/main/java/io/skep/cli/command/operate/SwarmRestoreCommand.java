@@ -79,8 +79,8 @@ public final class SwarmRestoreCommand extends TopologyCommand {
                 : DisasterApproval.undeclared(run, resume);
         Optional<ExitCode> failure = run.execute(
                 cluster,
-                preflight.applyTo(
-                        RecoveryChoice.restore(cluster.state(), run.topology(), target, backup, run.timestamp())),
+                preflight.applyTo(RecoveryChoice.restore(
+                        cluster.state(), run.declaredTopology(), target, backup, run.timestamp())),
                 approval,
                 resume);
         if (failure.isEmpty()) {

@@ -63,6 +63,7 @@ public final class VolumeCommand extends CommandGroup {
     static final class ListVolumes extends TopologyCommand {
         @Override
         public Integer call() throws Exception {
+            skep().shortenProviderTimeout();
             return options.run(session -> session.withoutNeedingVariables((_, loaded) -> {
                 List<VolumeUsage> volumes = List.of();
                 OldCopies old = OldCopies.NONE;
@@ -175,7 +176,7 @@ public final class VolumeCommand extends CommandGroup {
         @Override
         public Integer call() throws Exception {
             return options.run(
-                    session -> session.withCurrentTopology((topology, loaded) -> list(session, topology, loaded)));
+                    session -> session.withoutNeedingVariables((topology, loaded) -> list(session, topology, loaded)));
         }
 
         private ExitCode list(CommandSession session, Topology topology, LoadedTopology loaded)
@@ -262,7 +263,7 @@ public final class VolumeCommand extends CommandGroup {
         }
         return _ -> {
             ConfirmationPrompt prompt =
-                    ConfirmationPrompt.requiringYes(run.session().skep().context(), "\n" + question);
+                    ConfirmationPrompt.requiringYes(run.session().skep(), "\n" + question);
             if (run.session().output().canPrompt()) {
                 return prompt.ask(run.commandLine(again) + " -auto-approve");
             }

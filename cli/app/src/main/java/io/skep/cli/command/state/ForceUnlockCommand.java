@@ -76,7 +76,7 @@ public final class ForceUnlockCommand extends EvaluatingCommand {
     private Optional<ExitCode> ask(String lockDescription) {
         return force
                 ? Optional.empty()
-                : ConfirmationPrompt.requiringYes(skep().context(), lockDescription + "\nForce-unlock the state?")
-                        .ask("skep force-unlock -force " + id);
+                : ConfirmationPrompt.requiringYes(skep(), lockDescription + "\nForce-unlock the state?")
+                        .ask(skep().invocation() + " force-unlock -force " + id);
     }
 }

@@ -148,8 +148,8 @@ public final class OrphansCommand extends TopologyCommand {
             throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `"
                     + program + " destroy`.");
         }
-        otherWorkspaces.requireUnowned(lineage, program);
-        otherWorkspaces.requireAllReadable(lineage, program);
+        otherWorkspaces.requireUnowned(lineage, session.skep());
+        otherWorkspaces.requireAllReadable(lineage, session.skep());
     }
 
     private ExitCode destroy(
@@ -182,7 +182,7 @@ public final class OrphansCommand extends TopologyCommand {
         NextStep resume = NextStep.skep("orphans", "-destroy=" + lineage);
         String commandLine = NextStepFormat.line(resume, session.skep().invocation());
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
-                session.skep().context(),
+                session.skep(),
                 "\nDestroy "
                         + (targets.size() == 1
                                 ? "this host and all its data?"

@@ -72,7 +72,7 @@ public final class RecoverCommand extends TopologyCommand {
                 // The recovered lineage did not come from this workspace's state, so it may belong to another workspace
                 // that is still in use.
                 OtherWorkspaces.of(skep(), options.variableInputs())
-                        .requireUnowned(recovery.state().lineage(), skep().invocation());
+                        .requireUnowned(recovery.state().lineage(), skep());
             }
             return write(session, store, salvaged, recovery);
         }
@@ -108,7 +108,7 @@ public final class RecoverCommand extends TopologyCommand {
             return ExitCode.SUCCESS;
         }
         ConfirmationPrompt prompt = ConfirmationPrompt.requiringYes(
-                skep().context(), "\nReplace the current state with this state of " + resourceCount + " resources?");
+                skep(), "\nReplace the current state with this state of " + resourceCount + " resources?");
         if (!autoApprove && !options.output().canPrompt()) {
             print("Canceled. Nothing was written.");
             return ExitCode.FAILED;

@@ -6,10 +6,13 @@ import io.skep.cli.session.CommandGroup;
 import io.skep.cli.session.LockOptions;
 import io.skep.cli.session.VariableOptions;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.warning.WarningLine;
 import io.skep.plans.backends.remote.StateOwner;
+import io.skep.plans.backends.remote.WorkspaceRegistry;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -35,7 +38,9 @@ public final class WorkspaceCommand extends CommandGroup {
             footer = "  skep workspace list")
     int list(@Mixin VariableOptions variables) {
         Workspace current = current();
-        workspaces(variables).names().forEach(name -> print((name.equals(current.name()) ? "* " : "  ") + name));
+        workspaces(current, variables)
+                .names()
+                .forEach(name -> print((name.equals(current.name()) ? "* " : "  ") + name));
         return ExitCode.SUCCESS.number();
     }
 
@@ -47,7 +52,7 @@ public final class WorkspaceCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
-        Workspaces workspaces = workspaces(variables);
+        Workspaces workspaces = workspaces(workspace, variables);
         workspaces.owner(workspace).ifPresent(StateOwner::beforeRequest);
         if (workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `"
@@ -69,12 +74,11 @@ public final class WorkspaceCommand extends CommandGroup {
             @Mixin VariableOptions variables) {
         Workspace workspace = workspaceNamed(name);
         Workspaces workspaces = force
-                ? Workspaces.of(skep(), variables.inputs(skep().directory()))
-                : workspace.isDefault() ? Workspaces.local(skep()) : workspaces(variables);
+                ? Workspaces.of(skep(), workspace, variables.inputs(skep().directory()))
+                : workspace.isDefault() ? Workspaces.local(skep()) : workspaces(workspace, variables);
         workspaces.owner(workspace).ifPresent(force ? StateOwner::takeOver : StateOwner::beforeRequest);
         if (!orCreate && !workspaces.exists(workspace)) {
-            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `"
-                    + commandLine("new " + name) + "`.");
+            throw Workspaces.missing(skep(), workspace, workspaces.names());
         }
         switchTo(workspace, workspaces);
         return ExitCode.SUCCESS.number();
@@ -99,7 +103,7 @@ public final class WorkspaceCommand extends CommandGroup {
             throw new UserError("The workspace \"default\" cannot be deleted.");
         }
         List<VariableInput> inputs = variables.inputs(skep().directory());
-        Workspaces workspaces = Workspaces.of(skep(), inputs);
+        Workspaces workspaces = Workspaces.of(skep(), workspace, inputs);
         if (!workspaces.exists(workspace)) {
             throw new UserError("Workspace \"" + name + "\" does not exist.");
         }
@@ -130,22 +134,27 @@ public final class WorkspaceCommand extends CommandGroup {
         int resourceCount = store.load().map(state -> state.resourceCount()).orElse(0);
         if (resourceCount > 0) {
             throw new UserError("Workspace \"" + name + "\" still has " + resourceCount
-                    + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " "
-                    + skep().invocation() + " destroy`, or use -force to leave them running unmanaged.");
+                    + " resources in its state. Destroy them first with `"
+                    + skep().invocationIn(name) + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
-    private Workspaces workspaces(VariableOptions variables) {
-        return Workspaces.ofBackendOrLocal(skep(), variables.inputs(skep().directory()));
+    private Workspaces workspaces(Workspace workspace, VariableOptions variables) {
+        return Workspaces.ofBackendOrLocal(skep(), workspace, variables.inputs(skep().directory()));
     }
 
     private void switchTo(Workspace workspace, Workspaces workspaces) {
         String override = skep().context().environment().getOrDefault(Workspace.VARIABLE, "");
-        if (!override.isEmpty()) {
+        if (!override.isEmpty() && !override.equals(workspace.name())) {
             throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "="
                     + override + ". Unset it to select another workspace.");
         }
-        workspaces.register(workspace);
+        try {
+            workspaces.create(workspace);
+        } catch (UserError | StateLockedException denied) {
+            // A pipeline's credentials may be limited to the state of its own workspace.
+            err().println(WarningLine.of(WorkspaceRegistry.refusal(workspace.name(), denied)));
+        }
         workspace.select();
         print("Switched to workspace \"" + workspace.name() + "\".");
     }
@@ -155,10 +164,10 @@ public final class WorkspaceCommand extends CommandGroup {
     }
 
     private Workspace workspaceNamed(String name) {
-        return Workspace.of(name, current().skepDirectory());
+        return skep().workspaceNamed(name);
     }
 
     private String commandLine(String args) {
-        return skep().invocation() + " workspace " + args;
+        return skep().invocationInDirectory() + " workspace " + args;
     }
 }

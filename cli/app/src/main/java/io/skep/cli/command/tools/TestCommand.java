@@ -1,6 +1,7 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.Workspaces;
 import io.skep.cli.report.HumanTestReporter;
 import io.skep.cli.report.JsonTestReporter;
 import io.skep.cli.report.JunitTestReporter;
@@ -56,6 +57,7 @@ public final class TestCommand extends EvaluatingCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        Workspaces.rejectIfMistyped(skep(), skep().workspace());
         Consumer<TestEvent> reporter = createReporter();
         TestFiles testFiles = TestFiles.read(skep().directory(), directory, filters);
         reporter.accept(new TestEvent.FilesRead(testFiles.problems().list(), testFiles.sources()));

@@ -65,8 +65,8 @@ public final class ApplyCommand extends TopologyCommand {
                     autoApprove,
                     this::planAndApply);
         }
-        if (workspaces.isSet()) {
-            throw new UserError("A saved plan belongs to one workspace. Select it with SKEP_WORKSPACE=NAME instead.");
+        if (workspaces.selectsSeveral(skep())) {
+            throw new UserError("A saved plan belongs to one workspace. Name only that one, with -workspace=NAME.");
         }
         return options.run(session -> applySaved(session, planFile));
     }
@@ -84,6 +84,7 @@ public final class ApplyCommand extends TopologyCommand {
                             + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
         Plan plan = session.loadSavedPlan(planFile);
+        session.announceWorkspace();
         session.planner().requireConsentToSaved(plan);
         session.reporter().diagnostics(EditedSources.check(plan, session.skep().directory()), Sources.NONE);
         return new ApplyWorkflow(session, autoApprove, !skipPreflight)

@@ -2,6 +2,7 @@ package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.TopologyValidation;
+import io.skep.cli.context.Workspaces;
 import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
@@ -41,6 +42,7 @@ public final class ValidateCommand extends EvaluatingCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        Workspaces.rejectIfMistyped(skep(), skep().workspace());
         CommandContext context = skep().context();
         TopologyValidation validation =
                 TopologyValidation.of(skep(), inputs(), noTests ? Optional.empty() : Optional.of(testDirectory));

@@ -114,6 +114,13 @@ class OneOffCommandTest {
     }
 
     @Test
+    void a_command_gets_the_variables_of_its_flags() throws InterruptedException {
+        assertThat(skep.succeed("run", "-service=web", "-e", "MODE=dry run", "--", "printenv", "MODE")
+                        .lines())
+                .contains("dry run");
+    }
+
+    @Test
     void a_command_reads_standard_input_to_its_end() throws InterruptedException {
         Result result = new LocalCommand(
                         example.directory(),

@@ -107,7 +107,7 @@ class OrphansTest extends FleetFixture {
         assertThat(refused.err())
                 .contains(
                         "The state with lineage " + lineage + " is not lost: it belongs to workspace \"default\"",
-                        "SKEP_WORKSPACE=default");
+                        "-workspace=default");
         assertThat(skep.run("recover", "-auto-approve").err())
                 .contains("is not lost: it belongs to workspace \"default\"");
         assertThat(skep.run("state", "list").out()).isEmpty();
@@ -142,7 +142,7 @@ class OrphansTest extends FleetFixture {
                         "Hosts of workspace \"staging\" may be listed as orphans because its state cannot be read",
                         lineage);
         RunResult refused = expect(1, "orphans", "-destroy=" + lineage, "-auto-approve");
-        assertThat(refused.err()).contains("SKEP_WORKSPACE=staging");
+        assertThat(refused.err()).contains("-workspace=staging");
         assertThat(world.machines().all()).hasSize(2);
     }
 

@@ -12,6 +12,7 @@ import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.service.task.OneOffSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +123,35 @@ class RunAndRestartServiceTest extends FleetFixture {
         String[] routes = {"traefik", "caddy", "\"api\"", "Hostname"};
         assertThat(service("app").spec().toString()).contains(routes);
         assertThat(copy.spec().toString()).doesNotContain(routes);
+    }
+
+    @Test
+    void run_gives_variables_to_the_command_and_to_nothing_else() {
+        watching = true;
+        skep = skep.with(Map.of("TOKEN", "canary-shell", "SKEP_LOG", "trace"));
+
+        String output = output(
+                3,
+                "run",
+                "-service=db",
+                "-e",
+                "A=first",
+                "-e",
+                "TOKEN",
+                "--env=A=canary, x=y",
+                "-e=B=",
+                "-e",
+                "UNSET",
+                "--",
+                "migrate");
+
+        assertThat(world.engine("w").lastExecEnv())
+                .containsExactly("A=canary, x=y", "TOKEN=canary-shell", "B=", "UNSET");
+        assertThat(output + seen.getFirst().spec() + succeed("history", "-json"))
+                .doesNotContain("canary");
+        assertThat(output(1, "run", "-service=db", "-e", "=canary", "--", "migrate"))
+                .contains("-e needs a name")
+                .doesNotContain("canary");
     }
 
     @Test

@@ -130,6 +130,8 @@ class ExpiryTest extends CommandFixture {
         assertThat(output(0, "apply", "-auto-approve", "-workspace=" + students))
                 .contains("[s01] Apply complete", "[s20] Apply complete", "20 succeeded, 0 did not");
         clock.pause(Duration.ofHours(9));
+        assertThat(output(1, "apply", "-auto-approve", "-workspace=s01,late")).contains("workspace new late");
+        succeed("workspace", "new", "late");
         succeed("apply", "-auto-approve", "-workspace=late");
         assertThat(output(0, "destroy", "-expired", "-all-workspaces", "-auto-approve"))
                 .contains("[late] The topology expires in", "21 succeeded")

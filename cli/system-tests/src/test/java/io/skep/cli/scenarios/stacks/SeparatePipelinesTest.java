@@ -145,8 +145,8 @@ class SeparatePipelinesTest {
             write("skep.skepvars", Objects.requireNonNull(SECRETS.get("skep.skepvars")));
         }
 
-        assertThat(fleet.runSuccessfully("status")).contains("blog_web");
-        assertThat(fleet.runSuccessfully("ps", "blog_web")).contains("blog:1", "blocks-left-out");
+        assertThat(fleet.runSuccessfully("status")).contains("blog_web", "blocks-left-out");
+        assertThat(fleet.runSuccessfully("ps", "blog_web")).contains("blog:1").doesNotContain("Warning");
         fleet.runSuccessfully("logs", "blog_web");
         fleet.runSuccessfully("volume", "list");
         fleet.runSuccessfully("restart", "-auto-approve", "host.w[0]");

@@ -125,6 +125,8 @@ class HistoryTest extends FakeFleetFixture {
 
     @Test
     void each_workspace_has_its_own_history() {
+        succeed("workspace", "new", "staging");
+        succeed("workspace", "select", "default");
         succeed("apply", "-auto-approve", "-workspace=staging");
         assertThat(runs()).isEmpty();
 

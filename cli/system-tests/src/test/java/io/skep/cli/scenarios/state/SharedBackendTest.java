@@ -132,13 +132,18 @@ class SharedBackendTest {
     }
 
     @Test
-    void a_workspace_from_the_environment_is_registered() throws IOException {
+    void a_pipeline_creates_its_workspace_and_a_fresh_checkout_finds_it() throws IOException {
         FakeFleetCli runner = checkout("runner", topology(NAME, "http"));
         runner.setEnvironment("SKEP_WORKSPACE", "review-7");
-        runSuccessfully(runner, "plan");
+        assertThat(runner.expect(1, "plan").err()).contains("workspace new review-7");
+        runSuccessfully(runner, "workspace", "select", "-or-create", "review-7");
 
-        assertThat(runSuccessfully(checkout("bob", topology(NAME, "http")), "workspace", "list"))
-                .contains("review-7");
+        FakeFleetCli bob = checkout("bob", topology(NAME, "http"));
+        assertThat(bob.expect(1, "apply", "-auto-approve", "-workspace=reveiw-7")
+                        .err())
+                .contains("Did you mean \"review-7\"?");
+        runSuccessfully(bob, "plan", "-workspace=review-7");
+        assertThat(runSuccessfully(bob, "workspace", "list")).isEqualTo("* default\n  review-7\n");
     }
 
     @Test
@@ -146,8 +151,10 @@ class SharedBackendTest {
         FakeFleetCli runner = checkout("runner", topology(NAME, "http"));
         runner.setEnvironment("SKEP_WORKSPACE", "review-7");
         backend.denyWrites(path -> !path.contains("review-7"));
+        runSuccessfully(runner, "workspace", "select", "-or-create", "review-7");
 
         ExpectedWarnings.assertRaised(PlanWarnings.WORKSPACE_NOT_REGISTERED, runSuccessfully(runner, "plan"));
+        runSuccessfully(checkout("next", topology(NAME, "http")), "plan", "-workspace=review-7");
     }
 
     @Tag("lab")
@@ -179,7 +186,7 @@ class SharedBackendTest {
         FakeFleetCli ann = checkout("ann", topology(named ? NAME : "", "local"));
         FakeFleetCli runner = checkout("runner", topology(named ? NAME : "", "local"));
         String plan = root.resolve("next.plan").toString();
-        ann.setEnvironment("SKEP_WORKSPACE", planWorkspace);
+        runSuccessfully(ann, "workspace", "select", "-or-create", planWorkspace);
         runSuccessfully(ann, "plan", "-out=" + plan);
 
         runner.setEnvironment("SKEP_WORKSPACE", other);

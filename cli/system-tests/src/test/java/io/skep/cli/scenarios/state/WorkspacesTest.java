@@ -38,6 +38,7 @@ class WorkspacesTest extends FakeFleetFixture {
     @Test
     void the_topology_can_read_the_workspace_name() {
         cli.setEnvironment("SKEP_WORKSPACE", "staging");
+        cli.expect(0, "workspace", "select", "-or-create", "staging");
 
         assertThat(cli.runWithInput("skep.workspace\n", "console").out()).isEqualTo("\"staging\"\n");
     }

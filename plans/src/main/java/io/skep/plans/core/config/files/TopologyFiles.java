@@ -8,6 +8,7 @@ import io.skep.plans.text.Inspection;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.UserFiles;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.TopologyWarnings;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -171,8 +172,14 @@ public final class TopologyFiles {
     }
 
     /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
-    public List<Path> variableFiles(Path directory) {
-        return selectVariableFiles(list(directory));
+    public List<Path> variableFiles(Path directory, WorkspaceFiles workspace) {
+        List<Path> files = list(directory);
+        return Stream.concat(
+                        selectVariableFiles(files).stream(),
+                        files.stream()
+                                .filter(file -> workspace.isVariableFile(name(file)))
+                                .sorted())
+                .toList();
     }
 
     /** Like {@link #variableFiles}, for the variable files that Terraform loads automatically. */
@@ -264,7 +271,7 @@ public final class TopologyFiles {
                 || SINGLE_FILE_NAMES.contains(name(file));
     }
 
-    /** Selects the variable files that are loaded automatically, from lowest to highest precedence. */
+    /** Selects the variable files that every workspace loads, from lowest to highest precedence. */
     public static List<Path> selectVariableFiles(List<Path> files) {
         return Stream.of("skep\\.skepvars(\\.json)?", ".*\\.auto\\.skepvars(\\.json)?")
                 .flatMap(pattern -> files.stream()

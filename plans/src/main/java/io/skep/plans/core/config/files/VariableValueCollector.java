@@ -19,6 +19,7 @@ import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.TopologyWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 
 /**
  * Collects the values provided for variables, from lowest to highest precedence: the environment, {@code
- * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order.
+ * skep.skepvars}, {@code *.auto.skepvars}, the workspace's own file, then {@code -var} and {@code -var-file} in command-line order.
  *
  * <p>A topology that includes a {@link TerraformRoot} also reads Terraform's inputs. {@code TF_VAR_} variables rank
  * just below {@code SKEP_VAR_} variables, and Terraform's variable files rank just below skep's.
@@ -82,9 +83,9 @@ public final class VariableValueCollector {
     }
 
     /** Adds the automatically loaded variable files of a directory. */
-    public void addDirectory(Path directory) {
+    public void addDirectory(Path directory, WorkspaceFiles workspace) {
         addTerraformFiles(directory);
-        files.variableFiles(directory).forEach(this::addFile);
+        files.variableFiles(directory, workspace).forEach(this::addFile);
     }
 
     /** Adds the variable files that Terraform loads automatically. Does nothing without a {@link TerraformRoot}. */

@@ -22,6 +22,7 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.WorkspaceFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class StateSettingsReader {
         }
         Diagnostics ignoredDiagnostics = new Diagnostics();
         TopologyFiles files = new TopologyFiles(types, new ArrayList<>(), ignoredDiagnostics);
-        return readSettings(directory, files.readTopology(directory), Map.of(), inputs, true);
+        return readSettings(directory, files.readTopology(directory), Map.of(), inputs);
     }
 
     /** Reads the settings from the sources stored in a saved plan. */
@@ -72,7 +73,7 @@ public final class StateSettingsReader {
                         .filter(source -> !source.getKey().contains("/"))
                         .map(source -> new SourceFile(source.getKey(), source.getValue()))
                         .toList();
-        return readSettings(directory, documents, savedValues, inputs, false);
+        return readSettings(directory, documents, savedValues, inputs);
     }
 
     /** Returns the files that the environment and a topology name for the state's passphrase. */
@@ -82,7 +83,7 @@ public final class StateSettingsReader {
         if (sources.stream().anyMatch(source -> source.text().contains("passphrase_file"))) {
             try {
                 StateSettings.Encryption encryption =
-                        readSettings(directory, sources, Map.of(), inputs, true).encryption();
+                        readSettings(directory, sources, Map.of(), inputs).encryption();
                 Stream.concat(encryption.key().stream(), encryption.fallbacks().stream())
                         .forEach(key -> {
                             if (key instanceof StateSettings.KeySource.PassphraseFile(String file)) {
@@ -101,8 +102,7 @@ public final class StateSettingsReader {
             Path directory,
             List<SourceFile> documents,
             Map<String, Value> savedValues,
-            Collection<VariableInput> inputs,
-            boolean loadVariableFiles) {
+            Collection<VariableInput> inputs) {
         if (documents.stream().noneMatch(document -> document.text().contains("skep"))) {
             return defaultSettings(directory);
         }
@@ -117,11 +117,7 @@ public final class StateSettingsReader {
         VariableValueCollector valueCollector = new VariableValueCollector(
                 declarations, new TopologyFiles(new ArrayList<>(), ignoredDiagnostics), ignoredDiagnostics);
         valueCollector.addEnvironment(environment);
-        if (loadVariableFiles) {
-            valueCollector.addDirectory(directory);
-        } else {
-            valueCollector.addTerraformFiles(directory);
-        }
+        valueCollector.addDirectory(directory, WorkspaceFiles.in(environment));
         valueCollector.addInputs(inputs);
         Map<String, VariableValue> variableValues = new TreeMap<>(valueCollector.values());
         savedValues.forEach((name, value) -> variableValues.put(name, new VariableValue.Saved(value)));

@@ -40,6 +40,7 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.Acceptance;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ public final class TopologyReader {
     private Optional<ExpressionSession> expressionSession = Optional.empty();
     private SortedMap<String, List<Diagnostic>> validationErrors = new TreeMap<>();
     private List<UnsetVariable> unsetVariables = List.of();
+    private Map<String, VariableValue> providedValues = Map.of();
     private final List<Path> secretFiles = new ArrayList<>();
 
     /** The number of diagnostics after the first evaluation. The caller shows those, so later evaluations omit them. */
@@ -151,6 +153,11 @@ public final class TopologyReader {
      */
     public List<UnsetVariable> unsetVariables() {
         return unsetVariables;
+    }
+
+    /** Returns the values that the files, the environment and the inputs gave to the variables, by name. */
+    public Map<String, VariableValue> providedValues() {
+        return providedValues;
     }
 
     /**
@@ -400,9 +407,10 @@ public final class TopologyReader {
             Path directory, TopologyFiles topologyFiles, Declarations declarations, Collection<VariableInput> inputs) {
         VariableValueCollector valueCollector = new VariableValueCollector(declarations, topologyFiles, diagnostics);
         valueCollector.addEnvironment(environment);
-        valueCollector.addDirectory(directory);
+        valueCollector.addDirectory(directory, WorkspaceFiles.in(environment));
         valueCollector.addInputs(inputs);
         secretFiles.addAll(valueCollector.filesRead());
+        providedValues = Map.copyOf(valueCollector.values());
         return valueCollector.values();
     }
 

@@ -8,6 +8,7 @@ import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.workspace.PlanWorkspace;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.warning.ServiceWarnings;
@@ -34,19 +35,23 @@ public final class PlanConclusion {
                     .stripTrailing();
         }
         String omitted = OmissionsView.render(plan.omissions(), style, width);
+        String workspace = PlanWorkspace.of(plan)
+                .map(name -> style.bold("Workspace: ") + name + "\n")
+                .orElse("");
         if (plan.isEmpty()) {
             String sentence = plan.omissions().isEmpty() && !isHeld(plan)
                     ? style.bold(style.green(NO_CHANGES))
                     : width.wrapMessage(style.bold(withoutActions(plan)));
-            return omitted + accepted + warnings + sentence + "\n" + movingTags(plan, width);
+            return omitted + accepted + warnings + workspace + sentence + "\n" + movingTags(plan, width);
         } else if (plan.metadata().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             return accepted
                     + warnings
+                    + workspace
                     + width.wrapMessage(
                             style.bold(REFRESH_ONLY) + " Applying it saves the refreshed values to the state.\n");
         }
-        return omitted + accepted + warnings + ImpactView.render(plan, style, detail, width) + style.bold("Plan: ")
-                + PlanSummary.shown(plan, types, detail).plannedText() + ".\n";
+        return omitted + accepted + warnings + ImpactView.render(plan, style, detail, width) + workspace
+                + style.bold("Plan: ") + PlanSummary.shown(plan, types, detail).plannedText() + ".\n";
     }
 
     /** Returns the sentence that sums up a plan. */

@@ -1,0 +1,157 @@
+package io.skep.cli.context;
+
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.core.config.scope.VariableValue;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.plans.topology.WorkspaceFiles;
+import io.skep.plans.warning.TopologyWarnings;
+import io.skep.swarm.manager.Cluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a cluster from getting another workspace's variables, or losing its own. The swarm's spec notes which variables came from the
+ * workspace's own file, by name only, so the state tells what the cluster was applied with.
+ *
+ * @param inputs the variables from the command line
+ */
+public record WorkspaceVariables(SkepCommand skep, LoadedTopology loaded, List<VariableInput> inputs) {
+    private static final String NOTE = "workspace_variables";
+    private static final int MAX_NAMES = 8;
+
+    /** Returns the topology with the note. The default workspace gets one only if it has a file. */
+    public Topology recordIn(Topology topology) {
+        if (skep.workspace().isDefault() && !hasOwnFile()) {
+            return topology;
+        }
+        Entries notes = Entries.NONE.with(NOTE, Values.texts(namesFromOwnFile()));
+        return topology.map(each -> {
+            SortedMap<Address, Resource> resources = new TreeMap<>(each.resources());
+            resources.computeIfPresent(
+                    Cluster.ADDRESS,
+                    (_, swarm) -> swarm.withSpec(swarm.spec().with(ResourceState.OUTSIDE_VALUES, notes)));
+            return each.with(resources);
+        });
+    }
+
+    /**
+     * Returns the hazards of a plan.
+     *
+     * @param swarm the swarm's spec in the state
+     */
+    public List<Diagnostic> check(Plan plan, Supplier<Optional<Entries>> swarm) {
+        if (plan.changes().stream().allMatch(Change.NoOp.class::isInstance)) {
+            return List.of();
+        }
+        List<Diagnostic> hazards = new ArrayList<>(checkPassedFiles());
+        if (plan.metadata().mode() == PlanOptions.Mode.NORMAL) {
+            swarm.get()
+                    .map(spec -> Values.entriesOf(spec, ResourceState.OUTSIDE_VALUES))
+                    .flatMap(notes -> notes.entries().containsKey(NOTE)
+                            ? checkApplied(Values.textsOf(notes, NOTE))
+                            : checkFirstReading())
+                    .ifPresent(hazards::add);
+        }
+        return hazards;
+    }
+
+    private List<Diagnostic> checkPassedFiles() {
+        Workspace current = skep.workspace();
+        List<Diagnostic> hazards = new ArrayList<>();
+        for (String file : passedFiles()) {
+            WorkspaceFiles.ownerOf(file)
+                    .filter(owner -> !owner.equals(current.name()) && !owner.equals(Workspace.DEFAULT))
+                    .filter(owner ->
+                            Workspaces.knownNames(skep, current, inputs).contains(owner))
+                    .map(owner -> TopologyWarnings.VARIABLES_OF_OTHER_WORKSPACE
+                            .of(file + " has the variables of workspace \"" + owner
+                                    + "\", but this plan is for workspace \"" + current.name() + "\".")
+                            .withHint("To work on \"" + owner + "\", pass -workspace=" + owner + "."))
+                    .ifPresent(hazards::add);
+        }
+        return hazards;
+    }
+
+    private Optional<Diagnostic> checkApplied(List<String> appliedNames) {
+        List<String> lost =
+                appliedNames.stream().filter(name -> !isPassed(name)).toList();
+        return lost.isEmpty() || hasOwnFile()
+                ? Optional.empty()
+                : Optional.of(
+                        TopologyWarnings.WORKSPACE_FILE_MISSING
+                                .of(
+                                        "The cluster has " + Wording.list(lost, MAX_NAMES) + " from " + ownFileName()
+                                                + ", which is not on this machine. The plan uses shared values or defaults instead.")
+                                .withHint(
+                                        "Copy " + ownFileName()
+                                                + " from where the cluster was applied, or set the variables with -var or SKEP_VAR_name."));
+    }
+
+    private Optional<Diagnostic> checkFirstReading() {
+        List<String> names =
+                namesFromOwnFile().stream().filter(name -> !isPassed(name)).toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        String file = fileOf(names.getFirst()).orElseThrow();
+        return Optional.of(TopologyWarnings.WORKSPACE_FILE_NEWLY_READ
+                .of("The plan takes " + Wording.list(names, MAX_NAMES) + " from " + file
+                        + ", which skep did not read by itself when the cluster was applied.")
+                .withHint("If these are this workspace's values, apply once with -var-file=" + file
+                        + ". Otherwise rename the file."));
+    }
+
+    private List<String> namesFromOwnFile() {
+        WorkspaceFiles own = new WorkspaceFiles(skep.workspace().name());
+        return loaded.reader().providedValues().keySet().stream()
+                .filter(name -> fileOf(name).filter(own::isVariableFile).isPresent())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns whether the command line or the environment sets a variable. */
+    private boolean isPassed(String name) {
+        return loaded.reader().providedValues().get(name) instanceof VariableValue.Raw
+                || fileOf(name).filter(passedFiles()::contains).isPresent();
+    }
+
+    private Optional<String> fileOf(String name) {
+        return loaded.reader().providedValues().get(name) instanceof VariableValue.FromFile(var expression)
+                ? Optional.of(expression.range().file())
+                : Optional.empty();
+    }
+
+    private List<String> passedFiles() {
+        return inputs.stream()
+                .flatMap(input -> input instanceof VariableInput.VarFile(Path file)
+                        ? Stream.of(String.valueOf(file.getFileName()))
+                        : Stream.empty())
+                .toList();
+    }
+
+    private boolean hasOwnFile() {
+        return WorkspaceFiles.namesOfVariableFiles(skep.directory())
+                .contains(skep.workspace().name());
+    }
+
+    private String ownFileName() {
+        return skep.workspace().name() + ".skepvars";
+    }
+}

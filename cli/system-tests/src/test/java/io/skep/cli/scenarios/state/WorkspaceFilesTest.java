@@ -1,0 +1,136 @@
+package io.skep.cli.scenarios.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.testing.ExpectedWarnings;
+import io.skep.plans.warning.TopologyWarnings;
+import io.skep.swarm.engineapi.document.SwarmService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the variable file and the env file that a workspace reads by itself. */
+@Tag("long")
+class WorkspaceFilesTest extends TwoWorkspacesFixture {
+    @Test
+    void a_workspace_reads_its_own_files_after_the_shared_ones_and_no_others() throws IOException {
+        write("skep.skepvars", "site = \"shared\"");
+        write("z.auto.skepvars", "site = \"auto\"");
+        write("production.skepvars", "not a variable file");
+        write(".env.production", "MAIL=wrong\n'");
+
+        String output = output(0, "apply", "-auto-approve", STAGING);
+
+        assertThat(deployedVariables())
+                .containsExactlyInAnyOrder("SITE=staging.example", "DB=canary-staging", "MAIL=canary-mail");
+        assertThat(output + succeed("state", "pull", STAGING)).doesNotContain("canary", "Warning");
+        succeed("plan", "-detailed-exitcode", STAGING);
+        assertThat(succeed("plan", STAGING, "-var=site=flag")).contains("-> \"flag\"");
+        assertThat(output(0, "validate", STAGING)).doesNotContain("Warning");
+        assertThat(answered("var.site", 0, "console", STAGING)).contains("staging.example");
+    }
+
+    @Test
+    void a_service_that_lists_the_shared_env_file_gets_the_workspaces_values() throws IOException {
+        write("compose.yaml", "services: { web: { image: 'web:1', env_file: .env } }");
+        succeed("apply", "-auto-approve", STAGING);
+        assertThat(deployedVariables()).containsExactlyInAnyOrder("DB=canary-staging", "MAIL=canary-mail");
+
+        delete(".env.staging");
+        assertThat(output(8, "plan", STAGING)).contains("deployed-value-lost");
+
+        delete(".env");
+        succeed("plan", PRODUCTION);
+    }
+
+    @Test
+    void a_saved_plan_takes_its_secrets_from_its_workspaces_files() throws IOException {
+        edit("variable \"zone\" {}", "variable \"zone\" {}\nvariable \"key\" { sensitive = true }");
+        edit("SITE = var.site", "SITE = var.key");
+        replace("staging.skepvars", "zone", "key = \"canary-key\"\nzone");
+        succeed("plan", "-out=next.plan", STAGING);
+        succeed("workspace", "select", "production");
+
+        assertThat(unwrappedOutput(5, "apply", "next.plan")).contains(STAGING);
+        assertThat(output(0, "apply", "next.plan", STAGING))
+                .contains("Workspace: staging")
+                .doesNotContain("Warning");
+        assertThat(deployedVariables()).contains("SITE=canary-key", "DB=canary-staging");
+        assertThat(directory.resolve("next.plan")).content().doesNotContain("canary");
+    }
+
+    @Test
+    void a_checkout_without_the_workspaces_files_does_not_deploy_the_shared_values() throws IOException {
+        succeed("apply", "-auto-approve", PRODUCTION);
+        write("skep.skepvars", "zone = \"p\"");
+        delete("production.skepvars");
+        delete(".env.production");
+
+        String refusal = output(8, "apply", "-auto-approve", PRODUCTION);
+        ExpectedWarnings.assertRaised(TopologyWarnings.WORKSPACE_FILE_MISSING, refusal);
+        assertThat(refusal).contains("deployed-value-lost");
+
+        skep = skep.with(Map.of("DB", "canary-production"));
+        replace("compose.yaml", "web:1", "web:2");
+        succeed("apply", "-auto-approve", PRODUCTION, "-var=site=shop.example", "-var=zone=p");
+    }
+
+    @Test
+    void new_files_and_edits_of_them_are_ordinary_changes() throws IOException {
+        delete("staging.skepvars");
+        delete(".env.staging");
+        succeed("apply", "-auto-approve", STAGING, "-var=zone=s");
+
+        write("staging.skepvars", "site = \"new\"\nzone = \"s\"\n");
+        write(".env.staging", "DB=own\n");
+        succeed("plan", "-out=next.plan", STAGING);
+        succeed("apply", "next.plan", STAGING);
+        write("staging.skepvars", "zone = \"s\"\n");
+        write(".env.staging", "");
+        succeed("apply", "-auto-approve", STAGING);
+
+        assertThat(deployedVariables()).contains("SITE=none", "DB=canary-shared");
+    }
+
+    @Test
+    void the_variable_file_of_another_workspace_is_refused() throws IOException {
+        succeed("apply", "-auto-approve", PRODUCTION, "-var-file=production.skepvars");
+
+        for (String command : List.of("apply", "destroy")) {
+            String refusal = unwrappedOutput(8, command, "-auto-approve", PRODUCTION, "-var-file=staging.skepvars");
+            ExpectedWarnings.assertRaised(TopologyWarnings.VARIABLES_OF_OTHER_WORKSPACE, refusal);
+            assertThat(refusal).contains("pass " + STAGING);
+        }
+        write("sale.skepvars", "site = \"sale\"");
+        succeed("apply", "-auto-approve", PRODUCTION, "-var-file=sale.skepvars");
+    }
+
+    @Test
+    void no_workspaces_env_file_gets_into_an_image() throws IOException {
+        write("compose.yaml", "services: { web: { build: . } }");
+        edit("environment =", "build = true\nenvironment =");
+        write("Dockerfile", "FROM scratch\nCOPY . /app\n");
+        write(".dockerignore", ".env\n");
+        write(".env.example", "DB=\n");
+        write(".env.elsewhere", "DB=canary\n");
+
+        assertThat(unwrappedOutput(8, "plan", STAGING))
+                .contains("secret-file-in-image", "copies .env.elsewhere, .env.staging into");
+
+        write(".dockerignore", ".env\n.env.staging\n.env.elsewhere\n");
+        succeed("apply", "-auto-approve", STAGING);
+        write(".env.production", "DB=another\n");
+        succeed("plan", "-detailed-exitcode", STAGING);
+    }
+
+    private List<String> deployedVariables() {
+        return swarm().objects("services").stream()
+                .map(SwarmService::new)
+                .findFirst()
+                .orElseThrow()
+                .template()
+                .env();
+    }
+}
