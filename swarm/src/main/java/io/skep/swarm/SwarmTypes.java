@@ -59,6 +59,7 @@ import io.skep.swarm.service.image.KeptImagesAfterReleases;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.service.image.StaleCredentials;
+import io.skep.swarm.service.release.ReleaseRules;
 import io.skep.swarm.service.release.RollbackRules;
 import io.skep.swarm.service.rules.CertificateLimits;
 import io.skep.swarm.service.rules.ContentInUse;
@@ -212,6 +213,7 @@ public final class SwarmTypes {
                 new ProtectIngress(),
                 new ContentInUse(),
                 new RollbackRules(),
+                new ReleaseRules(),
                 new NetworkReplacementWarning(),
                 new UnmanagedNetworkUsers(),
                 new StandaloneCollisions(),

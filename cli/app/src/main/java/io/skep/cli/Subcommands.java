@@ -15,6 +15,7 @@ import io.skep.cli.command.inspect.HistoryCommand;
 import io.skep.cli.command.inspect.LogsCommand;
 import io.skep.cli.command.inspect.OutputCommand;
 import io.skep.cli.command.inspect.PsCommand;
+import io.skep.cli.command.inspect.ReleasesCommand;
 import io.skep.cli.command.inspect.ShowCommand;
 import io.skep.cli.command.inspect.StatusCommand;
 import io.skep.cli.command.inspect.UiCommand;
@@ -86,6 +87,7 @@ final class Subcommands {
                             new Subcommand("output", OutputCommand::new),
                             new Subcommand("show", ShowCommand::new),
                             new Subcommand("history", HistoryCommand::new),
+                            new Subcommand("releases", ReleasesCommand::new),
                             new Subcommand("doctor", DoctorCommand::new),
                             new Subcommand("audit", AuditCommand::new))),
             new HelpGroup(

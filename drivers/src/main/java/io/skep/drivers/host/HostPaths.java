@@ -85,7 +85,8 @@ public final class HostPaths {
                     .orElseGet(() -> mapSettings(accessOf(host.spec()), path -> replacements.getOrDefault(path, path)));
             resources.put(host.address(), withAccess(host, hostAccess));
         }
-        return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
+        return new State(
+                state.lineage(), state.serial(), state.topology(), resources, state.outputs(), state.releases());
     }
 
     private static ResourceState withAccess(ResourceState host, Entries access) {

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.survey.PlanRules;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,11 @@ public final class RejectionTracker {
         @Override
         public Set<Address> holds(PlanContext context) {
             return rule.holds(context);
+        }
+
+        @Override
+        public Map<String, ReleaseRecord> releases(PlanContext context) {
+            return rule.releases(context);
         }
 
         @Override

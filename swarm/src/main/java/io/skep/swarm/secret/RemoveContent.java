@@ -91,7 +91,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
             EngineApi manager, ApplyContext context, Address address, Optional<String> keepId, Set<String> reported)
             throws RemoteException, InterruptedException {
         ContentKind kind = ContentKind.of(address);
-        Set<String> forRollbacks = idsForRollbacks(manager, context);
+        Set<String> forRollbacks = KeptReleases.read(manager, context).contentIds();
         for (SwarmContent version : SwarmContent.list(manager, kind)) {
             if (!version.belongsTo(context, address) || keepId.equals(Optional.of(version.id()))) {
                 continue;
@@ -140,17 +140,5 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
                         .isPresent())
                 .map(service -> version.name() + " is in use by the service " + service.name())
                 .findFirst();
-    }
-
-    /** Returns the secrets and configs of the kept releases. A service that has been removed is never rolled back. */
-    private static Set<String> idsForRollbacks(EngineApi manager, ApplyContext context)
-            throws RemoteException, InterruptedException {
-        Set<String> ids = new HashSet<>();
-        for (SwarmService kept : KeptRelease.allServices(manager, context.ownership())) {
-            if (SwarmService.named(manager, kept.name()).isPresent()) {
-                ids.addAll(kept.template().contentIds());
-            }
-        }
-        return ids;
     }
 }

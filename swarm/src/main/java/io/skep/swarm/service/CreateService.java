@@ -14,6 +14,7 @@ import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseGuard;
+import io.skep.swarm.service.release.ReleaseKeeper;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
@@ -45,6 +46,7 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
 
     private Entries create(EngineApi manager, ApplyContext context, Entries desired)
             throws RemoteException, InterruptedException {
+        ReleaseKeeper.of(context).keepBeforeChanging(address, manager, context);
         String name = dockerName();
         Optional<SwarmService> existing = SwarmService.named(manager, name);
         if (existing.isPresent()) {

@@ -16,6 +16,7 @@ import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.release.OldReleases;
+import io.skep.swarm.service.release.ReleaseKeeper;
 import io.skep.swarm.service.task.GracePeriods;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public record RemoveService(Address address) implements ObjectStep, Step.Interru
             return Entries.NONE;
         }
         Optional<String> id = Managers.execute(context, manager -> {
+            ReleaseKeeper.of(context).keepBeforeChanging(address, manager, context);
             Optional<String> removed = remove(manager, context);
             OldReleases.remove(manager, context);
             return removed;

@@ -39,9 +39,10 @@ import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
+import io.skep.swarm.service.release.BeginRollback;
+import io.skep.swarm.service.release.FreePorts;
+import io.skep.swarm.service.release.LiftHold;
 import io.skep.swarm.service.release.MarkRollback;
-import io.skep.swarm.service.release.PlannedRelease;
-import io.skep.swarm.service.release.ReleaseMark;
 import io.skep.swarm.service.release.RollBackService;
 import io.skep.swarm.service.rollout.AwaitRelease;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
@@ -175,7 +176,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         Entries values = ForcedUpdates.withOwedRestart(document, target)
                 .with(
                         ServiceSchema.ROLLED_BACK,
-                        ReleaseMark.of(target.outputs()).rolledBack() ? Values.bool(true) : Value.NOTHING)
+                        MarkRollback.isIn(target.outputs()) ? Values.bool(true) : Value.NOTHING)
                 .with(ServiceSchema.STOPPED, StoppedSpec.isStopped(service) ? Values.bool(true) : Value.NOTHING);
         // Reporting a failure makes the next apply run the job again. That would be a surprise for an imported job,
         // which failed under another tool, and for a scheduled job, so their failures are not reported.
@@ -227,7 +228,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public boolean isOwnChange(Difference difference, Entries storedOutputs) {
-        return ReleaseMark.of(storedOutputs).rolledBack();
+        return MarkRollback.isIn(storedOutputs);
     }
 
     @Override
@@ -329,8 +330,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         steps.add(new UpdateService(
                 address,
                 ServiceUpdate.markIfKeepsTasks(spec, update, context),
-                RemovedFields.of(update.differences()),
-                PlannedRelease.plan(update, context)));
+                RemovedFields.of(update.differences())));
         if (!isScheduled(after)) {
             Entries awaited =
                     context.lifecycle(address).ignores("replicas") ? after.with("replicas", Value.NOTHING) : after;
@@ -372,6 +372,9 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("AwaitScheduledRun", AwaitScheduledRun.class),
                 Map.entry("RespreadService", RespreadService.class),
                 Map.entry("RestartService", RestartService.class),
+                Map.entry("BeginRollback", BeginRollback.class),
+                Map.entry("FreePorts", FreePorts.class),
+                Map.entry("LiftHold", LiftHold.class),
                 Map.entry("MarkRollback", MarkRollback.class),
                 Map.entry("RollBackService", RollBackService.class),
                 Map.entry("PruneImages", PruneImages.class),

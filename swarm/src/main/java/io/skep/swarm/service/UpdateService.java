@@ -2,6 +2,7 @@ package io.skep.swarm.service;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -19,8 +20,10 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseGuard;
+import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.OldReleases;
-import io.skep.swarm.service.release.PlannedRelease;
+import io.skep.swarm.service.release.PlannedReleases;
+import io.skep.swarm.service.release.ReleaseKeeper;
 import io.skep.swarm.service.rollout.FailedPull;
 import io.skep.swarm.service.rollout.FirstRun;
 import io.skep.swarm.service.rollout.ScheduledJob;
@@ -49,13 +52,11 @@ import tools.jackson.databind.node.ObjectNode;
  * that cannot pull its image, because registry credentials reach the swarm only with a spec.
  *
  * @param removed the labels and attributes to remove
- * @param release the {@link PlannedRelease}
  */
 public record UpdateService(
         Address address,
         Entries spec,
-        @JsonProperty("dropped") Entries removed,
-        Entries release) implements ObjectStep {
+        @JsonProperty("dropped") Entries removed) implements ObjectStep {
 
     @Override
     public String title() {
@@ -65,7 +66,8 @@ public record UpdateService(
     @Override
     public List<Effect> effects(PlanContext context) {
         List<Effect> effects = new ArrayList<>(ServiceUpdate.effects(address, context));
-        if (PlannedRelease.of(release).keepsRunningRelease()) {
+        if (context.change(address) instanceof Change.Update update
+                && PlannedReleases.changesTasks(update.differences())) {
             effects.add(new Effect.RemovesObject(address));
         }
         return effects;
@@ -74,14 +76,15 @@ public record UpdateService(
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Entries desired = context.resolve(spec);
-        PlannedRelease planned = PlannedRelease.of(release);
+        ReleaseKeeper keeper = ReleaseKeeper.of(context);
         return Managers.execute(context, manager -> {
-            planned.keepRunningRelease(manager, context);
+            keeper.keepBeforeChanging(address, manager, context);
             Entries outputs = update(manager, context, address, desired, removed);
-            if (planned.keepsRunningRelease()) {
+            if (context.declaredEffects().contains(new Effect.RemovesObject(address))
+                    && keeper.claimsCleanup(address)) {
                 OldReleases.remove(manager, context);
             }
-            return outputs.overlaidWith(planned.outputs());
+            return outputs.overlaidWith(MarkRollback.CLEARED);
         });
     }
 

@@ -3,11 +3,14 @@ package io.skep.swarm.fake;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.PreloadStatus;
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.core.model.Capabilities.Importing;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.release.ReleaseJournal;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -56,6 +59,34 @@ public class FakeSwarmContext implements ApplyContext {
 
     public FakeSwarmContext(Ownership ownership) {
         this.ownership = ownership;
+    }
+
+    @Override
+    public <T> T service(Class<T> type) {
+        return type == ReleaseJournal.class ? type.cast(new NoReleases()) : ApplyContext.super.service(type);
+    }
+
+    /** The journal of a state without releases. The scenarios test those. */
+    private record NoReleases() implements ReleaseJournal {
+        @Override
+        public SortedMap<String, ReleaseRecord> records() {
+            return new TreeMap<>();
+        }
+
+        @Override
+        public void write(String subject, ReleaseRecord record) {
+            throw new UnsupportedOperationException("this context has no state");
+        }
+
+        @Override
+        public void restored(Address service) {
+            throw new UnsupportedOperationException("this context has no state");
+        }
+
+        @Override
+        public RefreshCache shared() {
+            return new RefreshCache();
+        }
     }
 
     /** Adds a host with the given IP address and an engine. */

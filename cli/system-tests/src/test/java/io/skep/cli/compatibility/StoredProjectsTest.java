@@ -11,8 +11,6 @@ import io.skep.plans.warning.CatalogWarnings;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.SwarmService;
-import io.skep.swarm.service.UpdateService;
-import io.skep.swarm.service.release.PlannedRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,11 +84,8 @@ class StoredProjectsTest {
                 Components.real().types(),
                 StateEncryption.NONE);
 
-        assertThat(plan.steps().getFirst().step())
-                .isInstanceOfSatisfying(
-                        UpdateService.class,
-                        update -> assertThat(PlannedRelease.of(update.release()).keepsRunningRelease())
-                                .isEqualTo(keeps));
+        assertThat(plan.releases().values().stream().flatMap(record -> record.attempt().stream()))
+                .containsExactlyElementsOf(keeps ? List.of(new io.skep.plans.release.Release(2, 1)) : List.of());
     }
 
     @Test
@@ -120,9 +115,10 @@ class StoredProjectsTest {
     @Test
     void a_kept_release_of_format_1_has_its_services() throws Exception {
         KeptRelease release = new KeptRelease(
-                EngineJson.parse(Files.readString(Path.of("src/test/resources/formats/kept-release-1.json"))));
+                List.of(EngineJson.parse(Files.readString(Path.of("src/test/resources/formats/kept-release-1.json")))));
 
         assertThat(release.subject()).isEqualTo("service web");
+        assertThat(release.number()).isEqualTo(2);
         assertThat(release.services()).extracting(SwarmService::image).containsExactly("web:1");
     }
 

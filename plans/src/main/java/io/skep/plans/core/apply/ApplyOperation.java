@@ -259,7 +259,7 @@ public final class ApplyOperation {
      * -refresh=false}.
      */
     private static boolean canReuseRefresh(Plan plan) {
-        return plan.metadata().stateUpdates().isEmpty() && !plan.metadata().refreshSkipped();
+        return plan.resourceUpdates().isEmpty() && !plan.metadata().refreshSkipped();
     }
 
     private void checkPreflight(Plan plan, State state, RefreshSnapshot refresh) throws InterruptedException {
@@ -308,7 +308,7 @@ public final class ApplyOperation {
             this.refresh = refresh;
             json = new StoredJson(new SecretDigest(plan.lineage()), context.types());
             entries = new JournalEntries(plan, refresh.outputs(), context.resolver());
-            initialEntries = new ArrayList<>(plan.metadata().stateUpdates());
+            initialEntries = new ArrayList<>(plan.resourceUpdates());
             // A command stores only what its steps return. It must not settle a change that an apply has left
             // unfinished.
             if (!plan.isCommand()) {
@@ -321,6 +321,7 @@ public final class ApplyOperation {
         boolean changesNothing() {
             return plan.steps().isEmpty()
                     && initialEntries.isEmpty()
+                    && plan.releases().isEmpty()
                     && !ExposedSecrets.areRemovedBy(plan)
                     && entries.outputEntries(state).isEmpty();
         }
@@ -342,9 +343,14 @@ public final class ApplyOperation {
             String checksum = PlanFile.checksum(plan, json);
             upkeep.beforeJournal();
             Journal journal = context.store().openJournal(stored, plan.topology(), checksum);
+            ReleaseOrigin origin = new ReleaseOrigin(
+                    plan.metadata().commit(),
+                    RunOrigin.userIn(context.environment()),
+                    context.clock().now().truncatedTo(ChronoUnit.SECONDS));
             JournalWriter writer = recordStart(journal);
+            writer.enqueue(entries.releaseEntries(origin));
             announceSteps();
-            PlanExecutor.ExecutionResult result = executeSteps(writer);
+            PlanExecutor.ExecutionResult result = executeSteps(writer, origin);
             recordEnd(writer, result);
             enter(Event.ApplyPhase.READ_BACK);
             List<RunFinding> findings = boundedReadBack.findings(reach(result), context.redactor());
@@ -391,7 +397,7 @@ public final class ApplyOperation {
             return writer;
         }
 
-        private PlanExecutor.ExecutionResult executeSteps(JournalWriter writer) {
+        private PlanExecutor.ExecutionResult executeSteps(JournalWriter writer, ReleaseOrigin origin) {
             Set<Address> deleted = plan.changes().stream()
                     .filter(Change.Delete.class::isInstance)
                     .map(Change::address)
@@ -405,10 +411,6 @@ public final class ApplyOperation {
                     deleted::contains,
                     resourcesAfterPlan());
             LateCheck.Watch watch = lateCheck.start(plan, view.desired(), view, refresh.cache());
-            ReleaseOrigin origin = new ReleaseOrigin(
-                    plan.metadata().commit(),
-                    RunOrigin.userIn(context.environment()),
-                    context.clock().now().truncatedTo(ChronoUnit.SECONDS));
             StepRunner runner =
                     new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, origin, followsPlanning);
             boolean destroysEverything = plan.desired().isEmpty();

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Change;
@@ -145,6 +146,14 @@ final class JournalEntries {
                 .forEach(resource -> dropped.removeAll(resource.dependencies()));
         dropped.forEach(address -> entries.add(new JournalEntry.Gone(address)));
         return entries;
+    }
+
+    /** Returns the entries that begin the plan's releases. They share the write of the first step. */
+    List<JournalEntry> releaseEntries(ReleaseOrigin origin) {
+        return plan.releases().entrySet().stream()
+                .<JournalEntry>map(planned -> new JournalEntry.Released(
+                        planned.getKey(), planned.getValue().withOrigin(origin)))
+                .toList();
     }
 
     /** Returns an entry with the topology's currently known outputs, or nothing if they equal the stored ones. */

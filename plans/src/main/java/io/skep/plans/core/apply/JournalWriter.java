@@ -1,14 +1,18 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.release.ReleaseJournal;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -18,9 +22,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Entries that arrive during a write are batched into the next write, because syncing to disk is the slow part.
  * After a write fails, the apply must not continue, so every later append or flush throws. Thread-safe.
  */
-final class JournalWriter {
+final class JournalWriter implements ReleaseJournal {
     private final Journal journal;
     private final StateBuilder stateBuilder;
+    private final RefreshCache shared = new RefreshCache();
     /**
      * The thread that holds this lock writes all pending entries. It must be acquired before this object's monitor,
      * never while holding the monitor.
@@ -61,8 +66,8 @@ final class JournalWriter {
 
     JournalWriter(Journal journal, State state, String topology) {
         this.journal = journal;
-        this.stateBuilder = new StateBuilder(
-                new State(state.lineage(), journal.serial(), topology, state.resources(), state.outputs()));
+        this.stateBuilder = new StateBuilder(new State(
+                state.lineage(), journal.serial(), topology, state.resources(), state.outputs(), state.releases()));
     }
 
     /** Appends the entries in order and blocks until they are durable and reflected in the state. */
@@ -146,6 +151,26 @@ final class JournalWriter {
 
     synchronized Optional<ResourceState> resourceState(Address address) {
         return stateBuilder.resource(address);
+    }
+
+    @Override
+    public synchronized SortedMap<String, ReleaseRecord> records() {
+        return stateBuilder.writtenReleases();
+    }
+
+    @Override
+    public void write(String subject, ReleaseRecord record) {
+        append(List.of(new JournalEntry.Released(subject, record)));
+    }
+
+    @Override
+    public void restored(Address service) {
+        enqueue(List.of(new JournalEntry.Restored(service)));
+    }
+
+    @Override
+    public RefreshCache shared() {
+        return shared;
     }
 
     synchronized State state() {

@@ -11,6 +11,7 @@ import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.release.ReleaseJournal;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
@@ -47,8 +48,14 @@ record StepContext(
         Predicate<Diagnostic> consent,
         BiConsumer<Address, String> images,
         ReleaseOrigin origin,
-        boolean followsPlanning)
+        boolean followsPlanning,
+        ReleaseJournal releases)
         implements DelegatingApplyContext {
+
+    @Override
+    public <T> T service(Class<T> type) {
+        return type == ReleaseJournal.class ? type.cast(releases) : view.service(type);
+    }
 
     /** Computes the ID on demand, because few steps run detached commands. */
     @Override

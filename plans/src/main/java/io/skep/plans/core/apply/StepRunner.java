@@ -191,7 +191,8 @@ final class StepRunner {
                 watch::accepts,
                 journal::noteImage,
                 origin,
-                followsPlanning);
+                followsPlanning,
+                journal);
         watch.beforeStep(planned.step(), context);
         Pace clock = view.context().clock();
         Backoff backoff = RETRY_POLICY.start(clock::now, clock::pause);

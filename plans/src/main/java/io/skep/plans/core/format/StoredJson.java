@@ -71,6 +71,8 @@ public final class StoredJson {
             Map.entry("gone", JournalEntry.Gone.class),
             Map.entry("moved", JournalEntry.Moved.class),
             Map.entry("outputs", JournalEntry.Outputs.class),
+            Map.entry("released", JournalEntry.Released.class),
+            Map.entry("restored", JournalEntry.Restored.class),
             Map.entry("closed", JournalEntry.Closed.class),
             Map.entry("take-note", StateOnlyStep.class),
             Map.entry("of-former", DeposedStep.class));

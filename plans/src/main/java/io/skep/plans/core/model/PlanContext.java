@@ -4,11 +4,13 @@ import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -45,6 +47,16 @@ public interface PlanContext {
 
     /** Returns the outputs that the state holds for a resource. */
     Entries storedOutputs(Address address);
+
+    /** Returns the state's records of releases, by their stacks. */
+    default Map<String, ReleaseRecord> storedReleases() {
+        return Map.of();
+    }
+
+    /** Returns whether the plan compares a resource with the topology. One that is held, deferred or not targeted is left out. */
+    default boolean covers(Address address) {
+        return true;
+    }
 
     /** Returns what a resource depends on in the topology. */
     SortedSet<Address> dependencies(Address address);

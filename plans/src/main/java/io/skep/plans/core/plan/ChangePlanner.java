@@ -77,6 +77,9 @@ final class ChangePlanner {
     /** The unreachable resources that are planned anyway, without an error. */
     private final Set<Address> unrefreshed = new HashSet<>();
 
+    /** The services of unfinished rollbacks. Their spec may be back while their tasks are not. */
+    private final Set<Address> notRestored = new HashSet<>();
+
     private final UnreachableResources unreachableResources;
     private final SortedSet<Address> forcedReplacements;
     private final DeferredValues deferredValues;
@@ -96,6 +99,7 @@ final class ChangePlanner {
         this.deferred.addAll(inputs.held());
         this.decisions = decisions;
         this.inputs = inputs;
+        inputs.state().releases().values().forEach(record -> notRestored.addAll(record.notRestored()));
         this.unreachableResources = new UnreachableResources(inputs.observations());
         this.forcedReplacements =
                 AddressMatcher.match(inputs.options().replaces(), "replace", inputs.addresses(), new Diagnostics());
@@ -350,7 +354,7 @@ final class ChangePlanner {
             case CREATING, REMOVING -> new Change.Create(address, spec, /* resumed= */ true);
             case CHANGING -> new Change.Update(address, values, spec, differences);
             case SETTLED ->
-                differences.isEmpty()
+                differences.isEmpty() && !notRestored.contains(address)
                         ? new Change.NoOp(address)
                         : new Change.Update(address, values, spec, differences);
         };

@@ -22,6 +22,7 @@ import io.skep.plans.effect.Exemption;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.effect.ProvidedMachine;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -283,6 +284,16 @@ public final class DefaultPlanContext implements PlanContext {
     @Override
     public Entries storedSpec(Address address) {
         return inputs.stored(address).map(ResourceState::spec).orElse(Entries.NONE);
+    }
+
+    @Override
+    public Map<String, ReleaseRecord> storedReleases() {
+        return inputs.state().releases();
+    }
+
+    @Override
+    public boolean covers(Address address) {
+        return changes.containsKey(address);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.GitCommit;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -178,6 +180,24 @@ public record Plan(
                 && (steps.isEmpty() || isCommand())
                 && metadata.stateUpdates().isEmpty()
                 && !ExposedSecrets.areRemovedBy(this);
+    }
+
+    /** Returns the records that the apply writes as it begins, by their stacks. An attempt in one is a release of this plan. */
+    public SortedMap<String, ReleaseRecord> releases() {
+        SortedMap<String, ReleaseRecord> records = new TreeMap<>();
+        for (JournalEntry update : metadata.stateUpdates()) {
+            if (update instanceof JournalEntry.Released(String subject, ReleaseRecord record)) {
+                records.put(subject, record);
+            }
+        }
+        return records;
+    }
+
+    /** Returns the state updates other than the {@link #releases}. */
+    public List<JournalEntry> resourceUpdates() {
+        return metadata.stateUpdates().stream()
+                .filter(update -> !(update instanceof JournalEntry.Released))
+                .toList();
     }
 
     /**

@@ -149,6 +149,7 @@ public final class PlanFile {
      */
     private static void addRefusals(ObjectNode plan) {
         replaceWarningsOfStoredSecrets(plan);
+        MarkedUpdates.moveToRecords(plan);
         if (plan.path("terms") instanceof ObjectNode metadata) {
             metadata.putNull("commit");
         }

@@ -280,6 +280,9 @@ public final class Planner {
         entries.addAll(ExposedSecrets.plan(inputs, selectedChanges));
         List<JournalEntry> deposals = stateUpdates.deposalEntries(changePlanner.changes());
         entries.addAll(deposals);
+        rules.ordering()
+                .forEach(rule -> rule.releases(context)
+                        .forEach((subject, record) -> entries.add(new JournalEntry.Released(subject, record))));
         PlannedConditions conditions = new PlannedConditions(
                 options.isDestroy() ? Directives.NONE : topology.directives(),
                 changePlanner::resolveKnown,

@@ -75,7 +75,13 @@ public final class StoredValues {
                     resources.put(resource.address(), dataSourceState(resource, read, stored, fallsBackToState));
                 }
             }
-            state = new State(stored.lineage(), stored.serial(), stored.topology(), resources, stored.outputs());
+            state = new State(
+                    stored.lineage(),
+                    stored.serial(),
+                    stored.topology(),
+                    resources,
+                    stored.outputs(),
+                    stored.releases());
         }
     }
 

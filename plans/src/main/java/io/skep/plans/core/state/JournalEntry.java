@@ -2,6 +2,7 @@ package io.skep.plans.core.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -45,6 +46,15 @@ public sealed interface JournalEntry {
 
     /** A resource moved to another address. The real object was not changed. */
     record Moved(Address from, Address to) implements JournalEntry {}
+
+    /**
+     * A stack has a new record of its releases. Its unfinished release advances with each service that is {@link Settled} or {@link
+     * Gone} afterwards, so no kill can come between the two.
+     */
+    record Released(String subject, ReleaseRecord record) implements JournalEntry {}
+
+    /** A service has converged with the release that a rollback takes it to. */
+    record Restored(Address address) implements JournalEntry {}
 
     /** The output values of the topology. */
     record Outputs(SortedMap<String, Value> values) implements JournalEntry {}

@@ -50,7 +50,7 @@ public final class RunProgress {
                     case "stopped" -> Outcome.INTERRUPTED;
                     default -> Outcome.FAILED;
                 };
-            case JournalEntry.Opened _, JournalEntry.Outputs _ -> {}
+            case JournalEntry.Opened _, JournalEntry.Outputs _, JournalEntry.Released _, JournalEntry.Restored _ -> {}
         }
     }
 

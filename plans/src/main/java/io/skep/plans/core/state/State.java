@@ -3,6 +3,7 @@ package io.skep.plans.core.state;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -21,17 +22,30 @@ import java.util.TreeMap;
  * @param serial increases with every apply that starts
  * @param topology the name of the topology
  * @param outputs the output values after the last apply, with secrets masked
+ * @param releases the record of each stack, and of each service that is in none, by a name such as {@code stack shop}
  */
 public record State(
         String lineage,
         long serial,
         String topology,
         SortedMap<Address, ResourceState> resources,
-        SortedMap<String, Value> outputs) {
+        SortedMap<String, Value> outputs,
+        SortedMap<String, ReleaseRecord> releases) {
 
     public State {
         resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
         outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+        releases = Collections.unmodifiableSortedMap(new TreeMap<>(releases));
+    }
+
+    /** Creates a state in which nothing has been released. */
+    public State(
+            String lineage,
+            long serial,
+            String topology,
+            SortedMap<Address, ResourceState> resources,
+            SortedMap<String, Value> outputs) {
+        this(lineage, serial, topology, resources, outputs, new TreeMap<>());
     }
 
     /** Returns a state without resources or outputs, at serial 0. */
@@ -60,14 +74,14 @@ public record State(
     public State with(ResourceState resourceState) {
         TreeMap<Address, ResourceState> updated = new TreeMap<>(resources);
         updated.put(resourceState.address(), resourceState);
-        return new State(lineage, serial, topology, updated, outputs);
+        return new State(lineage, serial, topology, updated, outputs, releases);
     }
 
     /** Returns a copy without one resource. */
     public State without(Address address) {
         TreeMap<Address, ResourceState> remaining = new TreeMap<>(resources);
         remaining.remove(address);
-        return new State(lineage, serial, topology, remaining, outputs);
+        return new State(lineage, serial, topology, remaining, outputs, releases);
     }
 
     /**

@@ -2,11 +2,14 @@ package io.skep.plans.core.state;
 
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,6 +23,12 @@ import java.util.TreeSet;
 public final class StateBuilder {
     private final String lineage;
     private final SortedMap<Address, ResourceState> resources;
+    private final SortedMap<String, ReleaseRecord> releases;
+    // The resources whose change has begun, and has ended. The records follow only in build(), which keeps a release
+    // linear.
+    private final Set<Address> changing = new HashSet<>();
+    private final Set<Address> converged = new HashSet<>();
+
     private long serial;
     private String topology;
     private SortedMap<String, Value> outputs;
@@ -30,6 +39,7 @@ public final class StateBuilder {
         topology = state.topology();
         resources = new TreeMap<>(state.resources());
         outputs = state.outputs();
+        releases = new TreeMap<>(state.releases());
     }
 
     /** Applies one journal entry that belongs to the given serial. */
@@ -40,15 +50,33 @@ public final class StateBuilder {
                 topology = opened.topology();
             }
             case JournalEntry.Begun begun ->
-                begun.intent()
-                        .ifPresent(intent -> resources.put(begun.address(), applyIntent(begun.address(), intent)));
+                begun.intent().ifPresent(intent -> {
+                    resources.put(begun.address(), applyIntent(begun.address(), intent));
+                    changing.add(begun.address());
+                });
             case JournalEntry.Done done ->
                 resources.computeIfPresent(done.address(), (_, prior) -> prior.mergeOutputs(done.outputs()));
             case JournalEntry.Failed failed ->
                 resources.computeIfPresent(failed.address(), (_, prior) -> prior.afterFailure());
-            case JournalEntry.Settled settled ->
-                resources.put(settled.resourceState().address(), settled.resourceState());
-            case JournalEntry.Gone gone -> resources.remove(gone.address());
+            case JournalEntry.Settled(ResourceState settled) -> {
+                ResourceState prior = resources.put(settled.address(), settled);
+                if (prior != null && prior.isPending() && !settled.isPending()) {
+                    converged.add(settled.address());
+                }
+            }
+            case JournalEntry.Gone(Address address) -> {
+                resources.remove(address);
+                converged.add(address);
+            }
+            case JournalEntry.Released(String subject, ReleaseRecord record) -> {
+                record.unfinished()
+                        .ifPresent(transition -> transition.awaited().keySet().forEach(service -> {
+                            changing.remove(service);
+                            converged.remove(service);
+                        }));
+                releases.put(subject, record);
+            }
+            case JournalEntry.Restored(Address address) -> converged.add(address);
             case JournalEntry.Moved(Address from, Address to) -> move(from, to);
             case JournalEntry.Outputs values -> outputs = new TreeMap<>(values.values());
             case JournalEntry.Closed _ -> {}
@@ -62,7 +90,15 @@ public final class StateBuilder {
 
     /** Returns an immutable copy of the current state. */
     public State build() {
-        return new State(lineage, serial, topology, resources, outputs);
+        SortedMap<String, ReleaseRecord> advanced = new TreeMap<>(releases);
+        advanced.replaceAll((_, record) -> record.advanced(changing, converged));
+        advanced.values().removeIf(ReleaseRecord.NONE::equals);
+        return new State(lineage, serial, topology, resources, outputs, advanced);
+    }
+
+    /** Returns the records of the releases as they were last written. */
+    public SortedMap<String, ReleaseRecord> writtenReleases() {
+        return new TreeMap<>(releases);
     }
 
     private void move(Address from, Address to) {

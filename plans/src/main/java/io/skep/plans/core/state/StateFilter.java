@@ -1,6 +1,7 @@
 package io.skep.plans.core.state;
 
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -27,7 +28,10 @@ public record StateFilter(
     public State apply(State state) {
         SortedMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
         resources.replaceAll((_, stored) -> apply(stored));
-        return new State(state.lineage(), state.serial(), state.topology(), resources, filtered(state.outputs()));
+        SortedMap<String, ReleaseRecord> releases = new TreeMap<>(state.releases());
+        releases.replaceAll((_, record) -> record.withSpecs(specs));
+        return new State(
+                state.lineage(), state.serial(), state.topology(), resources, filtered(state.outputs()), releases);
     }
 
     public ResourceState apply(ResourceState stored) {
@@ -48,7 +52,10 @@ public record StateFilter(
                 new JournalEntry.Failed(step, address, messages.apply(error));
             case JournalEntry.Settled(ResourceState stored) -> new JournalEntry.Settled(apply(stored));
             case JournalEntry.Outputs(var values) -> new JournalEntry.Outputs(filtered(values));
+            case JournalEntry.Released(String subject, ReleaseRecord record) ->
+                new JournalEntry.Released(subject, record.withSpecs(specs));
             case JournalEntry.Opened _,
+                    JournalEntry.Restored _,
                     JournalEntry.Done _,
                     JournalEntry.Gone _,
                     JournalEntry.Moved _,

@@ -118,6 +118,7 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
             state.resource(source).ifPresent(resourceState -> resources.put(target, resourceState.withAddress(target)));
         });
         resources.replaceAll((_, resourceState) -> resourceState.withMovedDependencies(moves));
-        return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
+        return new State(
+                state.lineage(), state.serial(), state.topology(), resources, state.outputs(), state.releases());
     }
 }

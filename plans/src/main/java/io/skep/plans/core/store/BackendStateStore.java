@@ -21,6 +21,7 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.release.ReleaseRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -190,11 +191,21 @@ public class BackendStateStore implements StateStore {
                 .filter(resourceState ->
                         !before.resource(resourceState.address()).equals(Optional.of(resourceState)))
                 .forEach(resourceState -> entries.add(new JournalEntry.Settled(resourceState)));
+        // The entries above are no progress of a release, so the records follow them.
+        before.releases().keySet().stream()
+                .filter(subject -> !after.releases().containsKey(subject))
+                .forEach(subject -> entries.add(new JournalEntry.Released(subject, ReleaseRecord.NONE)));
+        after.releases().forEach((subject, record) -> entries.add(new JournalEntry.Released(subject, record)));
         entries.add(new JournalEntry.Outputs(after.outputs()));
         entries.add(new JournalEntry.Closed("complete"));
         journal.append(entries);
-        State next =
-                new State(before.lineage(), journal.serial(), after.topology(), after.resources(), after.outputs());
+        State next = new State(
+                before.lineage(),
+                journal.serial(),
+                after.topology(),
+                after.resources(),
+                after.outputs(),
+                after.releases());
         journal.close(next);
         return next;
     }
@@ -286,7 +297,8 @@ public class BackendStateStore implements StateStore {
     public State supersede(State state) {
         fence().checkHeld();
         long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
-        State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
+        State next = new State(
+                state.lineage(), serial, state.topology(), state.resources(), state.outputs(), state.releases());
         List<RunChange> changes = changesTo(next);
         keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);

@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Thread-safe.
  */
 public final class StateCodec {
-    private static final List<FormatMigration> MIGRATIONS = List.of(FormatMigration.SAME_CONTENT);
+    private static final List<FormatMigration> MIGRATIONS =
+            List.of(FormatMigration.SAME_CONTENT, state -> state.putObject("releases"));
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 

@@ -101,7 +101,8 @@ public record TakenObjects(TerraformState source, Providers providers) {
                     NextStep.manual(
                             "If they are unrelated, give one of each pair another address, with `skep state mv` or `tofu state mv`."));
         }
-        return new State(state.lineage(), state.serial(), topology.name(), resources, state.outputs());
+        return new State(
+                state.lineage(), state.serial(), topology.name(), resources, state.outputs(), state.releases());
     }
 
     /**
@@ -277,7 +278,7 @@ public record TakenObjects(TerraformState source, Providers providers) {
                 outputs.put(name, known);
             }
         });
-        return new State(draft.lineage(), draft.serial(), draft.topology(), resources, outputs);
+        return new State(draft.lineage(), draft.serial(), draft.topology(), resources, outputs, draft.releases());
     }
 
     /** A block that no longer sets {@code destroy = false} takes effect with the next apply, as it would have in OpenTofu. */

@@ -244,7 +244,7 @@ class BackendStateStoreTest {
     void rejects_a_state_in_a_newer_format() throws Exception {
         createState();
         Path file = stateFile("state-0.json");
-        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 2", "\"format_version\" : 3"));
+        Files.writeString(file, Files.readString(file).replace("\"format_version\" : 3", "\"format_version\" : 4"));
 
         assertThatThrownBy(() -> store.load()).isInstanceOf(UserError.class).hasMessageContaining("newer skep");
     }

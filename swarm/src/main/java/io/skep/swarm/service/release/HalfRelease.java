@@ -5,6 +5,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.service.release.ReleaseState.Member;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,23 +48,23 @@ public record HalfRelease(ReleaseState state, Predicate<Address> wasRolledBack) 
 
     /** Returns clauses such as {@code shop_worker has the new release; shop_web has the old one}, without a final period. */
     public String describe() {
+        Set<Member> reached = new LinkedHashSet<>(state.reached());
+        Set<Member> unreached = new LinkedHashSet<>(state.unreached());
         List<Member> pending =
                 state.services().stream().filter(Member::isPending).toList();
         Predicate<Member> isJob = Member::isMigration;
         Predicate<Member> isBack = member -> wasRolledBack.test(member.address());
         // After several attempts, a service may have one of them, and not the latest.
-        Predicate<Member> isBetween =
-                member -> state.reached().contains(member) && state.unreached().contains(member);
+        Predicate<Member> isBetween = member -> reached.contains(member) && unreached.contains(member);
         Stream<Member> old = Stream.concat(
-                pending.stream().filter(isBack), state.unreached().stream().filter(isBetween.negate()));
+                pending.stream().filter(isBack), unreached.stream().filter(isBetween.negate()));
         return Stream.of(
                         clause(
-                                state.reached().stream()
-                                        .filter(isJob.or(isBetween).negate()),
+                                reached.stream().filter(isJob.or(isBetween).negate()),
                                 "%s has the new release",
                                 "%s have the new release"),
                         clause(
-                                state.reached().stream().filter(isBetween.and(isJob.negate())),
+                                reached.stream().filter(isBetween.and(isJob.negate())),
                                 "%s has an earlier attempt at it",
                                 "%s have an earlier attempt at it"),
                         clause(old.filter(isJob.negate()), "%s has the old one", "%s have the old one"),
@@ -72,17 +73,14 @@ public record HalfRelease(ReleaseState state, Predicate<Address> wasRolledBack) 
                                 "%s has not converged with the new one",
                                 "%s have not converged with the new one"),
                         clause(
-                                state.reached().stream().filter(isJob.and(isBetween.negate())),
+                                reached.stream().filter(isJob.and(isBetween.negate())),
                                 "the job %s has run",
                                 "the jobs %s have run"),
                         clause(
                                 pending.stream().filter(isJob),
                                 "the job %s has not completed",
                                 "the jobs %s have not completed"),
-                        clause(
-                                state.unreached().stream().filter(isJob),
-                                "the job %s has not run",
-                                "the jobs %s have not run"))
+                        clause(unreached.stream().filter(isJob), "the job %s has not run", "the jobs %s have not run"))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
     }
@@ -100,10 +98,7 @@ public record HalfRelease(ReleaseState state, Predicate<Address> wasRolledBack) 
                         NextStep.manual("To take the whole release back instead of applying again, run `skep rollback "
                                 + state.subject().name() + "`."))
                 .filter(_ -> state.isUnfinished()
-                        && state.latest().since() > 0
-                        && state.services().stream()
-                                .filter(member -> !member.isMigration())
-                                .anyMatch(member ->
-                                        member.isPending() || state.reached().contains(member)));
+                        && Stream.concat(state.services().stream().filter(Member::isPending), state.reached().stream())
+                                .anyMatch(member -> !member.isMigration()));
     }
 }

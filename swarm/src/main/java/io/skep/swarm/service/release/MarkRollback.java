@@ -3,26 +3,32 @@ package io.skep.swarm.service.release;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.ObjectStep;
+import java.util.Map;
 
-/**
- * Notes in the state that a service is rolled back, or that its hold is lifted. It precedes the rollback itself, so that one that
- * is killed holds too.
- *
- * @param outputs the service's new {@link ReleaseMark}
- */
-public record MarkRollback(Address address, Entries outputs) implements ObjectStep, Step.Harmless {
+/** Notes in a service's outputs that a rollback takes it back, so that the difference from its stored spec is no drift. */
+public record MarkRollback(Address address) implements ObjectStep, Step.Harmless {
+    static final String OUTPUT = "release";
+    private static final String ROLLED_BACK = "rolled_back";
+
+    /** The outputs that remove the note. */
+    public static final Entries CLEARED = Entries.of(Map.of(OUTPUT, Value.NOTHING));
+
+    public static boolean isIn(Entries outputs) {
+        return outputs.get(OUTPUT) instanceof Entries mark
+                && mark.get(ROLLED_BACK).equals(Values.bool(true));
+    }
 
     @Override
     public String title() {
-        return ReleaseMark.of(outputs).isHold()
-                ? "Hold service " + dockerName() + " at its earlier release"
-                : "Lift the hold of service " + dockerName();
+        return "Record service " + dockerName() + " as rolled back";
     }
 
     @Override
     public Entries run(ApplyContext context) {
-        return outputs;
+        return Entries.NONE.with(OUTPUT, Entries.NONE.with(ROLLED_BACK, Values.bool(true)));
     }
 }

@@ -9,48 +9,28 @@ import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.OwnerLabels;
-import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.secret.KeptReleases;
 import io.skep.swarm.secret.SwarmContent;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Removes the kept releases that no rollback can return to, with the secrets and configs that stayed only for them. */
 public final class OldReleases {
     private OldReleases() {}
 
-    /** Removes each release that a newer one has succeeded, or whose services are all gone. */
+    /** Also removes the old secrets of the releases before the previous one. */
     @RequiresEffect(Effect.RemovesObject.class)
     public static void remove(EngineApi manager, ApplyContext context) throws RemoteException, InterruptedException {
-        Map<String, KeptRelease> newest = new HashMap<>();
-        List<KeptRelease> all = KeptRelease.list(manager, context.ownership());
-        all.forEach(release -> newest.put(release.subject(), release));
-        Set<String> existing = all.isEmpty()
-                ? Set.of()
-                : SwarmService.list(manager).stream().map(SwarmService::name).collect(Collectors.toSet());
-        List<KeptRelease> old = new ArrayList<>();
-        Set<String> unneededIds = new HashSet<>();
-        Set<String> neededIds = idsInState(context);
-        for (KeptRelease release : all) {
-            List<SwarmService> services = release.services();
-            boolean stays = release.equals(newest.get(release.subject()))
-                    && services.stream().map(SwarmService::name).anyMatch(existing::contains);
-            services.forEach(service ->
-                    (stays ? neededIds : unneededIds).addAll(service.template().contentIds()));
-            if (!stays) {
-                old.add(release);
-            }
-        }
-        unneededIds.removeAll(neededIds);
+        KeptReleases kept = KeptReleases.read(manager, context);
+        Set<String> unneededIds = new HashSet<>(kept.spareContentIds());
+        unneededIds.removeAll(idsInState(context));
         // The release goes last, because nothing else tells that its secrets are left over.
         if (unneededIds.isEmpty() || removeContents(manager, context, unneededIds)) {
-            for (KeptRelease release : old) {
-                manager.delete(ContentKind.CONFIG.objectPath(release.id()));
+            for (KeptRelease release : kept.outdated()) {
+                for (String id : release.ids()) {
+                    manager.delete(ContentKind.CONFIG.objectPath(id));
+                }
             }
         }
     }

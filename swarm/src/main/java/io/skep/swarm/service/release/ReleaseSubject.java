@@ -22,6 +22,11 @@ public record ReleaseSubject(boolean isStack, String name) {
                 .orElseGet(() -> new ReleaseSubject(/* isStack= */ false, ObjectNames.dockerName(service)));
     }
 
+    /** Reads what {@link #toString} has returned. */
+    public static ReleaseSubject parse(String text) {
+        return new ReleaseSubject(text.startsWith("stack "), text.substring(text.indexOf(' ') + 1));
+    }
+
     /** Returns the command that rolls this back. */
     public NextStep rollback() {
         return NextStep.skep("rollback", name);

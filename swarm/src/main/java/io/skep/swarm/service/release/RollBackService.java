@@ -6,34 +6,41 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.effect.TaskStop;
+import io.skep.plans.release.ReleaseJournal;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.RegistryAuth;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.ImageNeed;
 import io.skep.swarm.service.writer.WriterUpdate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes a service back to a kept release, and waits until it has converged.
  *
- * @param keptId the ID of the {@link KeptRelease}
+ * @param release the number of the subject's {@link KeptRelease}
  * @param spec the part of the service's spec in the state that says how to wait
  * @param changesImage whether the release has another image
- * @param retained the {@link RetainedValues}, which do not go back
+ * @param departures the {@link Departures} from the kept spec
  */
-public record RollBackService(Address address, String keptId, Entries spec, boolean changesImage, Entries retained)
+public record RollBackService(
+        Address address, String subject, long release, Entries spec, boolean changesImage, Entries departures)
         implements ObjectStep, Step.Interruptible {
+
+    /** The services of the release that a run restores, which its first step reads for all. */
+    private record Kept(ReentrantLock lock, Map<String, Map<String, SwarmService>> bySubject) {}
 
     @Override
     public String title() {
@@ -51,33 +58,50 @@ public record RollBackService(Address address, String keptId, Entries spec, bool
         if (ServiceSpec.of(spec).schedule().isEmpty()) {
             new ConvergeService(address, spec).await(context);
         }
-        return ReleaseMark.of(context.outputs(address)).withRestored(address).toOutputs();
+        ReleaseJournal.of(context).restored(address);
+        return Entries.NONE;
     }
 
     @RequiresEffect(Effect.StopsTasks.class)
     private boolean restore(ApplyContext context, EngineApi manager) throws RemoteException, InterruptedException {
-        SwarmService kept = new KeptRelease(manager.getObject(ContentKind.CONFIG.objectPath(keptId)))
-                .services().stream()
-                        .filter(service -> service.name().equals(dockerName()))
-                        .findFirst()
-                        .orElseThrow();
+        Optional<SwarmService> kept =
+                Optional.ofNullable(keptServices(context, manager).get(dockerName()));
         if (changesImage) {
-            context.recordImage(address, kept.image());
+            context.recordImage(address, kept.orElseThrow().image());
         }
         SwarmService running = SwarmService.require(manager, dockerName());
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, running);
         return new WriterUpdate(context, manager, running)
                 .send(
                         (current, _) -> {
-                            ObjectNode restored = new ServiceRollback(
-                                            new SwarmService(current), kept, RetainedValues.of(retained))
+                            ObjectNode restored = Departures.of(departures)
+                                    .applyTo(new SwarmService(current), kept)
                                     .restoredSpec();
                             scheduled.ifPresent(job -> job.recordEnd(new SwarmService(current), restored));
                             return restored;
                         },
                         // Only another update clears the status of one that has failed.
                         current -> new SwarmService(current).hasFailedUpdate(),
-                        RegistryAuth.NONE,
+                        ImageNeed.of(kept.orElse(running), spec).auth(context),
                         /* keepsTasks= */ false);
+    }
+
+    private Map<String, SwarmService> keptServices(ApplyContext context, EngineApi manager)
+            throws RemoteException, InterruptedException {
+        Kept kept = ReleaseJournal.of(context)
+                .shared()
+                .computeIfAbsent(Kept.class, () -> new Kept(new ReentrantLock(), new HashMap<>()));
+        kept.lock().lockInterruptibly();
+        try {
+            Map<String, SwarmService> services = kept.bySubject().get(subject);
+            if (services == null) {
+                services = RestoredSpecs.byName(
+                        KeptRelease.find(KeptRelease.list(manager, context.ownership()), subject, release));
+                kept.bySubject().put(subject, services);
+            }
+            return services;
+        } finally {
+            kept.lock().unlock();
+        }
     }
 }

@@ -2,20 +2,13 @@ package io.skep.swarm.service.release;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.TaskTemplate;
-import io.skep.swarm.image.ImageName;
-import io.skep.swarm.image.ImageView;
-import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.manager.NodeOutputs;
-import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.SwarmContent;
 import io.skep.swarm.service.mount.KeptVolumes;
-import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.supply.ImageCheck;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,25 +18,25 @@ import java.util.stream.Collectors;
 
 /** Finds what a kept release needs, and the cluster no longer has. */
 final class RollbackObstacles {
-    private final ReadContext context;
-    private final EngineReader manager;
+    private final ImageCheck images;
     private final Set<String> objectIds = new HashSet<>();
 
-    RollbackObstacles(ReadContext context, EngineReader manager) throws RemoteException, InterruptedException {
-        this.context = context;
-        this.manager = manager;
-        for (ContentKind kind : ContentKind.values()) {
-            SwarmContent.list(manager, kind).forEach(content -> objectIds.add(content.id()));
-        }
+    RollbackObstacles(ReadContext context, EngineReader manager, List<SwarmContent> secrets)
+            throws RemoteException, InterruptedException {
+        images = new ImageCheck(context, manager);
+        secrets.forEach(secret -> objectIds.add(secret.id()));
+        SwarmContent.list(manager, ContentKind.CONFIG).forEach(config -> objectIds.add(config.id()));
         SwarmNetwork.list(manager).forEach(network -> objectIds.add(network.id()));
     }
 
     /** Returns why a service cannot go back, as a clause, or empty if it can. */
-    Optional<String> find(ServiceRollback rollback) throws RemoteException, InterruptedException {
+    Optional<String> find(ReleaseState.Member member, ServiceRollback rollback)
+            throws RemoteException, InterruptedException {
         TaskTemplate kept = rollback.kept().template();
         if (rollback.kept().mode() != rollback.running().mode()) {
             return Optional.of("it has another mode now");
-        } else if (!objectIds.containsAll(kept.contentIds())) {
+        } else if (!objectIds.containsAll(
+                TaskTemplate.of(rollback.restoredSpec()).contentIds())) {
             return Optional.of("a secret or config that it had has been removed");
         } else if (!objectIds.containsAll(kept.networkIds())) {
             return Optional.of("a network that it was on has been removed or replaced");
@@ -54,10 +47,7 @@ final class RollbackObstacles {
             return Optional.of(
                     "it no longer mounts the volume " + volumes.getFirst() + ", which may be gone or on another host");
         }
-        List<String> lacking = rollback.changesImage() ? nodesWithoutBuiltImage(rollback) : List.of();
-        return lacking.isEmpty()
-                ? Optional.empty()
-                : Optional.of("its built image is missing on " + String.join(", ", lacking));
+        return images.obstacle(rollback.imageNeed(member.spec()));
     }
 
     private static List<String> volumesOf(TaskTemplate template) {
@@ -67,22 +57,5 @@ final class RollbackObstacles {
                 .map(TaskTemplate.Mount::source)
                 .filter(volume -> !KeptVolumes.isGeneratedName(volume))
                 .collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    /** No registry has an image that skep has built, so a node that joined after the release cannot run it. */
-    private List<String> nodesWithoutBuiltImage(ServiceRollback rollback) throws RemoteException, InterruptedException {
-        ImageName image = new ImageName(rollback.kept().image());
-        List<String> lacking = new ArrayList<>();
-        for (NodeView member : image.isBuilt() ? manager.nodes() : List.<NodeView>of()) {
-            Optional<Address> node = NodeOutputs.nodeWithId(context, member.id())
-                    .filter(found -> Placement.of(rollback.running()).isEligible(member)
-                            && NodeStanding.of(context, found).serves());
-            if (node.isPresent()
-                    && ImageView.find(HostEngines.reader(context, node.get()), image)
-                            .isEmpty()) {
-                lacking.add(node.get().label());
-            }
-        }
-        return lacking;
     }
 }

@@ -5,6 +5,7 @@ import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.release.Hold;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
@@ -67,14 +68,11 @@ public final class RollbackRules implements OrderRule {
     private static boolean belongsToRelease(PlanContext context, ReleaseState release, Address service) {
         // What is removed goes last, so the failed release may have been the one to remove it.
         boolean isRemoved = !context.desiredAddresses(Kinds.SERVICE).contains(service);
-        return isRemoved
-                || release.latest().awaited().contains(service.toString())
-                || release.services().stream()
-                        .anyMatch(member -> member.address().equals(service) && isPartOfHold(member));
+        return isRemoved || hold(release).services().containsKey(service);
     }
 
-    private static boolean isPartOfHold(ReleaseState.Member member) {
-        return member.mark().isHold() || member.isMigration();
+    private static Hold hold(ReleaseState release) {
+        return release.record().hold().orElseThrow();
     }
 
     /**
@@ -85,9 +83,10 @@ public final class RollbackRules implements OrderRule {
         boolean isRemoved = Collections.disjoint(servicesOf(context, release), context.desiredAddresses(Kinds.SERVICE));
         return isRemoved
                 || release.services().stream()
-                        .filter(RollbackRules::isPartOfHold)
+                        .filter(member -> member.isMarked() || member.isMigration())
+                        .filter(member ->
+                                member.isPending() || !hold(release).unreached().containsKey(member.address()))
                         .map(ReleaseState.Member::address)
-                        .filter(service -> !release.latest().awaited().contains(service.toString()))
                         .anyMatch(service -> hasNewVersion(context, service));
     }
 
@@ -95,7 +94,7 @@ public final class RollbackRules implements OrderRule {
         // The rollback itself may have begun to keep a volume.
         boolean onlyKeepsFiles = KeptVolumes.areAllThatDiffers(
                 context.storedSpec(service), context.spec(service).orElse(Entries.NONE));
-        boolean isEdited = PlannedRelease.changesTasks(context.edits(service).stream()
+        boolean isEdited = PlannedReleases.changesTasks(context.edits(service).stream()
                 .filter(edit -> !(onlyKeepsFiles && edit.path().startsWith("mount")))
                 .toList());
         return switch (context.change(service)) {

@@ -102,7 +102,7 @@ class RollbackTest extends FleetFixture {
         assertThat(status())
                 .contains("The stack shop is rolled back")
                 .doesNotContain("unfinished", "outside of skep", "half done");
-        assertThat(rollBack()).contains("already runs its previous complete release");
+        assertThat(rollBack()).contains("already runs release 1");
         assertThat(images("web", "worker")).containsExactly("web:1", "worker:1");
 
         editCompose("web:2", "web:3");
@@ -355,7 +355,6 @@ class RollbackTest extends FleetFixture {
             write("token.txt", token);
             apply();
             assertThat(swarm().objects("secrets")).hasSize(2);
-            assertThat(swarm().objects("configs")).hasSize(1);
             assertNoChanges();
         }
 

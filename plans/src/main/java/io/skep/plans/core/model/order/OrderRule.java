@@ -2,6 +2,7 @@ package io.skep.plans.core.model.order;
 
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ public interface OrderRule {
      */
     default Set<Address> holds(PlanContext context) {
         return Set.of();
+    }
+
+    /** Returns the records of releases that the apply writes as it begins, by their stacks. Called once the steps are known. */
+    default Map<String, ReleaseRecord> releases(PlanContext context) {
+        return Map.of();
     }
 
     /**

@@ -1,0 +1,164 @@
+package io.skep.swarm.service.release;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.release.Release;
+import io.skep.plans.release.ReleaseRecord;
+import io.skep.plans.release.Transition;
+import io.skep.plans.release.Transition.Purpose;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.service.spec.ServiceSchema;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Decides what a plan's changes mean for the record of one stack: a release, its removal, or nothing. */
+public final class PlannedReleases {
+    private final PlanContext context;
+    private final ReleaseState state;
+    private final ReleaseRecord record;
+
+    /** The stack's services in the state and in the topology. */
+    private final List<Address> services;
+
+    /** Those that the plan changes, each with its planned spec. */
+    private final SortedMap<Address, Entries> changed = new TreeMap<>();
+
+    private PlannedReleases(PlanContext context, ReleaseState state, List<Address> services) {
+        this.context = context;
+        this.state = state;
+        this.record = state.record();
+        this.services = services;
+        for (Address service : services) {
+            switch (context.change(service)) {
+                case Change.Create create -> changed.put(service, create.after());
+                case Change.Update update -> changed.put(service, update.after());
+                case Change.Replace replace -> changed.put(service, replace.after());
+                case Change.Delete _, Change.Forget _ -> changed.put(service, Entries.NONE);
+                case Change.NoOp _ -> {}
+            }
+        }
+    }
+
+    /** Returns the records that the apply writes as it begins. */
+    static Map<String, ReleaseRecord> of(PlanContext context) {
+        Map<ReleaseSubject, List<Address>> bySubject = new HashMap<>();
+        for (Address service : context.addresses(Kinds.SERVICE)) {
+            Entries spec = context.spec(service).orElseGet(() -> context.storedSpec(service));
+            if (!service.isDeposed() && !spec.entries().isEmpty()) {
+                bySubject
+                        .computeIfAbsent(ReleaseSubject.of(service, spec), _ -> new ArrayList<>())
+                        .add(service);
+            }
+        }
+        Map<ReleaseSubject, ReleaseState> states = new HashMap<>();
+        ReleaseState.allOf(context).forEach(state -> states.put(state.subject(), state));
+        Map<String, ReleaseRecord> records = new TreeMap<>();
+        bySubject.forEach((subject, services) -> {
+            ReleaseState state = states.getOrDefault(subject, new ReleaseState(subject, List.of(), ReleaseRecord.NONE));
+            new PlannedReleases(context, state, services)
+                    .next()
+                    .filter(next -> !next.equals(context.storedReleases().get(subject.toString())))
+                    .ifPresent(next -> records.put(subject.toString(), next));
+        });
+        return records;
+    }
+
+    private Optional<ReleaseRecord> next() {
+        if (changed.isEmpty()) {
+            return withoutChanges();
+        } else if (services.stream()
+                .allMatch(service ->
+                        isRemoved(service) || !(context.isStored(service) || changed.containsKey(service)))) {
+            return Optional.of(begin(Purpose.REMOVAL, new Release(0, record.live())));
+        } else if (holdLasts()) {
+            // The edits amend the live release.
+            return Optional.of(record.attempt().isPresent() ? record.withoutUnfinished() : record);
+        }
+        Optional<Transition> begun = record.unfinished().filter(Transition::hasBegun);
+        boolean changesTasks = changed.keySet().stream().anyMatch(this::isReleased);
+        boolean isEdited = begun.stream()
+                .flatMap(transition -> transition.begun().stream())
+                .anyMatch(service -> changesTasks(context.edits(service)));
+        // A release that has gone back by itself is given up if the topology has returned to the live one.
+        boolean continues = begun.filter(
+                        transition -> !isEdited || !transition.reached().isEmpty())
+                .isPresent();
+        if (record.live() > 0 && !changesTasks && !continues) {
+            return Optional.of(leftOut().isEmpty() ? record.withoutUnfinished().withHold(Optional.empty()) : record);
+        }
+        long number = record.attempt()
+                .filter(_ -> !isEdited || record.live() == 0)
+                .map(Release::number)
+                .orElse(record.lastNumber() + 1);
+        return Optional.of(begin(Purpose.RELEASE, new Release(number, record.lastGood())));
+    }
+
+    /** What is unfinished ends without a step if the topology no longer asks for the rest. */
+    private Optional<ReleaseRecord> withoutChanges() {
+        return record.unfinished()
+                .filter(transition -> transition.hasBegun() && leftOut().isEmpty() && !holdLasts())
+                .filter(_ -> services.stream().anyMatch(context::covers))
+                .map(transition -> transition.purpose() == Purpose.RELEASE
+                        ? record.begin(transition.withAwaited(new TreeMap<>()))
+                        : record.withoutUnfinished());
+    }
+
+    private ReleaseRecord begin(Purpose purpose, Release target) {
+        SortedMap<Address, Entries> awaited = leftOut();
+        awaited.putAll(changed);
+        Transition transition = Transition.to(purpose, target, awaited);
+        return record.begin(record.unfinished().map(transition::following).orElse(transition));
+    }
+
+    /** Returns the services that something unfinished awaits, and that this plan does not look at. */
+    private SortedMap<Address, Entries> leftOut() {
+        SortedMap<Address, Entries> awaited = new TreeMap<>();
+        record.unfinished().filter(Transition::hasBegun).ifPresent(transition -> awaited.putAll(transition.awaited()));
+        Set<Address> known = context.addresses(Kinds.SERVICE);
+        awaited.keySet().removeIf(service -> context.covers(service) || !known.contains(service));
+        return awaited;
+    }
+
+    private boolean holdLasts() {
+        return state.isHeld() && services.stream().anyMatch(context::isHeld);
+    }
+
+    private boolean isRemoved(Address service) {
+        return context.change(service) instanceof Change.Delete || context.change(service) instanceof Change.Forget;
+    }
+
+    /** Returns whether a change makes the stack run something else. To create a service again as it was does not. */
+    private boolean isReleased(Address service) {
+        return switch (context.change(service)) {
+            case Change.Update update -> changesTasks(update.differences());
+            case Change.Create _, Change.Replace _ ->
+                context.storedSpec(service).entries().isEmpty()
+                        || context.isPending(service)
+                        || MarkRollback.isIn(context.storedOutputs(service))
+                        || changesTasks(context.edits(service));
+            case Change.Delete _ -> true;
+            case Change.NoOp _, Change.Forget _ -> false;
+        };
+    }
+
+    /**
+     * A rollback leaves a service's placement and restart policy as they are, so their changes are no release. {@code adapt} chooses
+     * that policy by the number of replicas.
+     */
+    public static boolean changesTasks(List<Difference> differences) {
+        return differences.stream()
+                .map(difference -> difference.path().split("[.\\[]", 2)[0])
+                .anyMatch(attribute -> !ServiceSchema.leavesTasksAlone(attribute)
+                        && !ServiceSchema.isPlacement(attribute)
+                        && !attribute.equals("restart"));
+    }
+}
