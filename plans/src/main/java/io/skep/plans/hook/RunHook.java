@@ -14,6 +14,7 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.topology.WorkspaceFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -115,7 +117,12 @@ public record RunHook(Address address, Address hook, String event, String reason
 
     private int runLocally(ApplyContext context, HookSpec resolved, Consumer<String> output)
             throws IOException, InterruptedException {
-        byte[] script = script(environment(context, resolved), resolved.local().require());
+        // A hook that runs skep stays in this run's workspace.
+        SortedMap<String, String> variables = new TreeMap<>(environment(context, resolved));
+        variables.putIfAbsent(
+                WorkspaceFiles.VARIABLE,
+                WorkspaceFiles.ofDataDirectory(context.dataDirectory()).workspace());
+        byte[] script = script(variables, resolved.local().require());
         return new LocalProcess(
                         List.of("sh", "-s"),
                         Optional.of(context.directory()),

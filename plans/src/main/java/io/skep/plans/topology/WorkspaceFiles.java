@@ -11,17 +11,26 @@ import java.util.stream.Stream;
 
 /** Names the files that only one workspace reads: {@code staging.skepvars} and {@code .env.staging} for {@code staging}. */
 public record WorkspaceFiles(String workspace) {
+    /** The environment variable in which a command passes its workspace on. */
+    public static final String VARIABLE = "SKEP_WORKSPACE";
+
     public static final String DEFAULT = "default";
 
     /** Where each other workspace has its directory, relative to the topology's. */
-    public static final String DIRECTORIES = ".skep/workspaces";
+    private static final String DIRECTORIES = ".skep/workspaces";
 
     private static final String DOT_ENV = ".env";
     private static final Pattern VARIABLE_FILE = Pattern.compile("([\\w-]+)\\.skepvars(\\.json)?");
 
     /** Returns the files of the workspace that a topology is read for. */
     public static WorkspaceFiles in(Map<String, String> environment) {
-        return new WorkspaceFiles(environment.getOrDefault("SKEP_WORKSPACE", DEFAULT));
+        return new WorkspaceFiles(environment.getOrDefault(VARIABLE, DEFAULT));
+    }
+
+    /** Returns the files of the workspace that keeps its state and keys in a directory. */
+    public static WorkspaceFiles ofDataDirectory(Path directory) {
+        return new WorkspaceFiles(
+                directory.resolveSibling("").endsWith(DIRECTORIES) ? String.valueOf(directory.getFileName()) : DEFAULT);
     }
 
     /** Returns the workspace that would read a variable file of this name. */

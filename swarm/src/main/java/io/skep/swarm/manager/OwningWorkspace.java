@@ -3,7 +3,6 @@ package io.skep.swarm.manager;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.topology.WorkspaceFiles;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Recognizes the swarm of another workspace of the same topology, whose name is the topology's with that workspace's appended. */
@@ -15,7 +14,7 @@ public final class OwningWorkspace {
      * that swarm or its data.
      */
     public static List<NextStep> steps(ReadContext context, String owner) {
-        String current = workspaceOf(context.dataDirectory());
+        String current = WorkspaceFiles.ofDataDirectory(context.dataDirectory()).workspace();
         String own = context.ownership().topology();
         String bare = current.equals(WorkspaceFiles.DEFAULT) ? own : own.replaceFirst("-" + current + "$", "");
         if (owner.equals(own) || !(owner.equals(bare) || owner.startsWith(bare + "-"))) {
@@ -28,11 +27,5 @@ public final class OwningWorkspace {
                 NextStep.manual("To work on workspace \"" + current
                         + "\" instead, give it servers of its own: make their addresses variables, and set those in "
                         + current + ".skepvars."));
-    }
-
-    private static String workspaceOf(Path dataDirectory) {
-        return dataDirectory.resolveSibling("").endsWith(WorkspaceFiles.DIRECTORIES)
-                ? String.valueOf(dataDirectory.getFileName())
-                : WorkspaceFiles.DEFAULT;
     }
 }

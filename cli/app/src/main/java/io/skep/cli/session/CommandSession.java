@@ -217,6 +217,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         }
         WorkspaceVariables variables =
                 new WorkspaceVariables(skep, loaded, options.variables().inputs(skep.directory()));
+        variables.adviceForUnset().ifPresent(step -> skep.advice().add(List.of(step)));
         return run(
                 loaded,
                 loaded.topology().isPresent() ? List.of() : loaded.problems(),
@@ -394,7 +395,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
                         skep.markChanged();
                     }
                     if (watchedStore.isEmpty() && !isAboutProviderConfiguration(event)) {
-                        listener.onEvent(event);
+                        listener.onEvent(output.json() ? event : skep.advice().inWorkspace(event));
                     }
                 },
                 skep.context().clock(),

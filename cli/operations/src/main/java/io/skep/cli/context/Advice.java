@@ -2,6 +2,7 @@ package io.skep.cli.context;
 
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.NextStepFormat;
+import io.skep.plans.core.runtime.Event;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.io.PrintWriter;
@@ -97,6 +98,13 @@ public final class Advice {
     /** Returns a message in which each command that it suggests stays in this run's workspace. */
     public String inWorkspace(String message) {
         return SUGGESTED_COMMAND.matcher(message).replaceAll("$0" + Matcher.quoteReplacement(skep.workspaceFlag()));
+    }
+
+    /** Like {@link #inWorkspace(String)}, for the error of a step. */
+    public Event inWorkspace(Event event) {
+        return event instanceof Event.StepFailed(var id, var step, var error, var elapsed)
+                ? new Event.StepFailed(id, step, inWorkspace(error), elapsed)
+                : event;
     }
 
     /** Prints the steps, if there are any, and forgets them. */

@@ -225,9 +225,12 @@ public record LoadedTopology(
     }
 
     static boolean isMissingInput(Diagnostic problem) {
+        return isUnsetValue(problem) || problem.summary().equals(Outside.NO_SUCH_FILE);
+    }
+
+    static boolean isUnsetValue(Diagnostic problem) {
         return DiagnosticKind.VARIABLE_NOT_SET.matches(problem)
-                || LocalEnvironment.UNAVAILABLE.contains(problem.summary())
-                || problem.summary().equals(Outside.NO_SUCH_FILE);
+                || LocalEnvironment.UNAVAILABLE.contains(problem.summary());
     }
 
     /** Returns a copy that does not say for which missing values the state stands in. */

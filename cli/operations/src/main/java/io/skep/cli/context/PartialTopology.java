@@ -78,11 +78,17 @@ public record PartialTopology(
                         .collect(Collectors.toSet());
         LoadedTopology part = read(readable::contains, () -> applied).orElse(allHeld.get());
         List<Diagnostic> problems = new ArrayList<>(part.problems());
-        whole.problems().stream()
-                .filter(Diagnostic::isError)
-                .findFirst()
-                .ifPresent(cause -> problems.add(TopologyWarnings.BLOCKS_LEFT_OUT.about(
-                        heldBlocks(part), "The state stands in for what cannot be read here. " + cause.detail())));
+        List<Diagnostic> errors =
+                whole.problems().stream().filter(Diagnostic::isError).toList();
+        if (errors.stream().allMatch(LoadedTopology::isUnsetValue)) {
+            StoredTopology.missingValues(errors, "The state stands in for what needs that value.")
+                    .ifPresent(problems::add);
+        } else {
+            problems.add(TopologyWarnings.BLOCKS_LEFT_OUT.about(
+                    heldBlocks(part),
+                    "The state stands in for what cannot be read here. "
+                            + errors.getFirst().detail()));
+        }
         return new LoadedTopology(part.topology(), problems, part.resolver(), part.reader());
     }
 

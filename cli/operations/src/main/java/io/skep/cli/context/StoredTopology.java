@@ -16,6 +16,7 @@ import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.TopologyWarnings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -65,15 +66,18 @@ record StoredTopology(State state) {
                         .insteadOf(problem)
                         .withHint("The state stands in for the topology. Run `skep validate` for details."))
                 .forEach(warnings::add);
+        missingValues(problems, "The state stands in for the topology, so what ignore_changes hides counts as drift.")
+                .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    /** Returns one warning for all errors about missing values. */
+    static Optional<Diagnostic> missingValues(List<Diagnostic> problems, String consequence) {
         List<Diagnostic> missing =
                 problems.stream().filter(LoadedTopology::isMissingInput).toList();
-        if (!missing.isEmpty()) {
-            String more =
-                    missing.size() == 1 ? "" : " `skep validate` lists all " + missing.size() + " missing values.";
-            warnings.add(TopologyWarnings.VARIABLE_NOT_SET
-                    .of(missing.getFirst().detail() + more)
-                    .withHint("The state stands in for the topology, so what ignore_changes hides counts as drift."));
-        }
-        return warnings;
+        String more = missing.size() > 1 ? " `skep validate` lists all " + missing.size() + " missing values." : "";
+        return missing.stream()
+                .findFirst()
+                .map(first -> TopologyWarnings.VARIABLE_NOT_SET.insteadOf(first).withHint(consequence + more));
     }
 }

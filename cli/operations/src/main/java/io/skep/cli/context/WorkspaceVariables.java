@@ -9,6 +9,8 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.workspace.Workspace;
+import io.skep.plans.failure.DiagnosticKind;
+import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,6 +52,23 @@ public record WorkspaceVariables(SkepCommand skep, LoadedTopology loaded, List<V
                     (_, swarm) -> swarm.withSpec(swarm.spec().with(ResourceState.OUTSIDE_VALUES, notes)));
             return each.with(resources);
         });
+    }
+
+    /** Returns what to do about unset variables in a topology with workspaces, where a shared file is the wrong place for them. */
+    public Optional<NextStep> adviceForUnset() {
+        if (loaded.problems().stream().noneMatch(DiagnosticKind.VARIABLE_NOT_SET::matches)) {
+            return Optional.empty();
+        }
+        if (!skep.workspace().isDefault()) {
+            return Optional.of(
+                    NextStep.manual("Set the values that are this workspace's own in " + ownFileName() + "."));
+        }
+        SortedSet<String> others = Workspaces.knownNames(skep, skep.workspace(), inputs);
+        others.remove(Workspace.DEFAULT);
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(NextStep.manual("This is the workspace \"default\". To work on another ("
+                        + Wording.list(others, MAX_NAMES) + "), pass -workspace=NAME. Otherwise set the variables."));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.skep.plans.core.workspace;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalDirectory;
+import io.skep.plans.topology.WorkspaceFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,9 +24,9 @@ import java.util.regex.Pattern;
 public record Workspace(String name, Path skepDirectory) {
 
     /** The environment variable that selects the workspace. */
-    public static final String VARIABLE = "SKEP_WORKSPACE";
+    public static final String VARIABLE = WorkspaceFiles.VARIABLE;
 
-    public static final String DEFAULT = "default";
+    public static final String DEFAULT = WorkspaceFiles.DEFAULT;
 
     /** The directory beside the topology that has skep's files. */
     public static final String SKEP_DIRECTORY = ".skep";

@@ -74,7 +74,7 @@ class TerraformHintsTest extends FakeFleetFixture {
         ExpectedWarnings.assertRaised(TopologyWarnings.TERRAFORM_ENV_IGNORED, warned);
         assertThat(warned).contains("ignores TF_" + name, "SKEP_" + name).doesNotContain("canary");
 
-        cli.setEnvironment("SKEP_" + name, name.startsWith("CLI") ? "-no-color" : "staging");
+        cli.setEnvironment("SKEP_" + name, name.startsWith("CLI") ? "-no-color" : "default");
         assertThat(cli.run("plan").err()).isEmpty();
     }
 

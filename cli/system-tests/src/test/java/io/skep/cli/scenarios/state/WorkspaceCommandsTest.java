@@ -101,6 +101,43 @@ class WorkspaceCommandsTest extends TwoWorkspacesFixture {
     }
 
     @Test
+    void a_hook_that_needs_a_missing_secret_stops_its_command_before_the_first_step() throws IOException {
+        edit("swarm {}", """
+                swarm {}
+                variable "token" { sensitive = true }
+                hook "tell" {
+                  on    = ["before_drain"]
+                  local = ["sh", "-c", "echo $SKEP_WORKSPACE > told"]
+                  environment = { TOKEN = var.token }
+                }
+                """);
+        succeed("apply", "-auto-approve", STAGING, "-var=token=canary");
+        delete("staging.skepvars");
+
+        assertThat(output(1, "drain", "a", "-force", "-auto-approve", STAGING))
+                .contains("\"token\"")
+                .doesNotContain("zone");
+
+        succeed("drain", "a", "-force", "-auto-approve", STAGING, "-var=token=canary");
+        assertThat(directory.resolve("told")).hasContent("staging");
+    }
+
+    @Test
+    void a_program_is_told_the_workspace() throws IOException {
+        edit("value = var.site", "value = nonsensitive(program(\"printenv\", \"SKEP_WORKSPACE\"))");
+
+        assertThat(succeed("plan", STAGING)).contains("site = \"staging\"");
+    }
+
+    @Test
+    void unset_variables_point_to_the_workspace_and_its_file() throws IOException {
+        delete("staging.skepvars");
+
+        assertThat(unwrappedOutput(1, "plan")).contains("(production, staging), pass -workspace=NAME");
+        assertThat(unwrappedOutput(1, "plan", STAGING)).contains("own in staging.skepvars");
+    }
+
+    @Test
     void only_the_variable_that_the_key_needs_is_named() throws IOException {
         edit("skep { name = \"shop\" }", """
                 variable "phrase" { sensitive = true }

@@ -6,6 +6,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.eval.function.Outside;
+import io.skep.plans.topology.WorkspaceFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -113,10 +114,13 @@ public final class LocalEnvironment implements Outside {
 
     private String run(List<String> command) {
         String name = command.getFirst();
+        // A program that picks a secret by the workspace must not go by a variable that -workspace has overridden.
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.put(WorkspaceFiles.VARIABLE, WorkspaceFiles.in(environment).workspace());
         try {
             CommandResult result = new LocalProcess(
                             command, Optional.of(directory), Optional.empty(), TIMEOUT, _ -> {}, _ -> {})
-                    .run();
+                    .runWith(variables);
             if (!result.isSuccess()) {
                 throw OperandException.of(
                         FAILED,
