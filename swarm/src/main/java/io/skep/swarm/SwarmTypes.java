@@ -65,6 +65,7 @@ import io.skep.swarm.service.rules.CertificateLimits;
 import io.skep.swarm.service.rules.ContentInUse;
 import io.skep.swarm.service.rules.DistinctPorts;
 import io.skep.swarm.service.rules.FreeNamesAndSubnets;
+import io.skep.swarm.service.rules.JobsAfterOutages;
 import io.skep.swarm.service.rules.NetworkReplacementWarning;
 import io.skep.swarm.service.rules.ProtectIngress;
 import io.skep.swarm.service.rules.SeparatedServices;
@@ -210,6 +211,7 @@ public final class SwarmTypes {
                 new TokensAfterJoins(),
                 new SettingsAfterNodes(),
                 new ServicesAroundNodes(),
+                new JobsAfterOutages(),
                 new ProtectIngress(),
                 new ContentInUse(),
                 new RollbackRules(),

@@ -70,7 +70,9 @@ record FateForecast(
             case DETACH -> ServiceFate.DETACHED;
             case SCALE_DOWN -> after.hasLastingTasks() ? ServiceFate.SCALED_DOWN : ServiceFate.SCALED_TO_ZERO;
             case RESTART ->
-                SoleWriter.stopsForUpdate(before, after) && !hasNoNode ? ServiceFate.STOPS_FIRST : ofRollingUpdate();
+                SoleWriter.stopsForUpdate(before, after, swarm.defaultGracePeriod()) && !hasNoNode
+                        ? ServiceFate.STOPS_FIRST
+                        : ofRollingUpdate();
             case RELOCATE -> ofNewPlacement();
             case RESCHEDULE -> ofNodeOutage();
         };

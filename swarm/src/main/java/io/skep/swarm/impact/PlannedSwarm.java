@@ -21,6 +21,8 @@ import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.task.DefaultStopTimeout;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,8 +94,13 @@ public final class PlannedSwarm {
                 .anyMatch(stop -> stop == TaskStop.RESCHEDULE || stop == TaskStop.PAUSE || stop.removesService());
         return service.stopGracePeriod()
                 .known()
+                .or(() -> Optional.of(defaultGracePeriod()))
                 .filter(period -> matters && TaskTemplate.isLongGracePeriod(period))
                 .map(period -> new LongGracePeriod(period, interrupted.stream().anyMatch(this::killsTasks)));
+    }
+
+    Duration defaultGracePeriod() {
+        return DefaultStopTimeout.of(context);
     }
 
     /** Returns whether a node's engine goes down, and no step of the node stops its tasks first. */

@@ -44,6 +44,7 @@ import io.skep.swarm.service.release.FreePorts;
 import io.skep.swarm.service.release.LiftHold;
 import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.RollBackService;
+import io.skep.swarm.service.rollout.AwaitDependencies;
 import io.skep.swarm.service.rollout.AwaitRelease;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
 import io.skep.swarm.service.rollout.ConvergeService;
@@ -303,10 +304,13 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        Step step = new CreateService(create.address(), IgnoredFields.forCreate(create, context));
-        return isScheduled(create.after())
-                ? List.of(step)
-                : List.of(step, new ConvergeService(create.address(), create.after()));
+        List<Step> steps = new ArrayList<>();
+        AwaitDependencies.plan(create.address(), create.after(), context).ifPresent(steps::add);
+        steps.add(new CreateService(create.address(), IgnoredFields.forCreate(create, context)));
+        if (!isScheduled(create.after())) {
+            steps.add(new ConvergeService(create.address(), create.after()));
+        }
+        return steps;
     }
 
     private static boolean isScheduled(Entries spec) {
@@ -325,6 +329,9 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         List<Step> steps = new ArrayList<>();
         if (isScheduled(update.before())) {
             steps.add(new AwaitScheduledRun(address, Entries.NONE.with("wait", after.get("wait"))));
+        }
+        if (ServiceSpec.of(after).mode().isJob() || ServiceUpdate.replacesTasks(update)) {
+            AwaitDependencies.plan(address, after, context).ifPresent(steps::add);
         }
         Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
         steps.add(new UpdateService(
@@ -368,6 +375,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("CreateService", CreateService.class),
                 Map.entry("UpdateService", UpdateService.class),
                 Map.entry("ConvergeService", ConvergeService.class),
+                Map.entry("AwaitDependencies", AwaitDependencies.class),
                 Map.entry("AwaitRelease", AwaitRelease.class),
                 Map.entry("AwaitScheduledRun", AwaitScheduledRun.class),
                 Map.entry("RespreadService", RespreadService.class),

@@ -37,6 +37,7 @@ import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.service.supply.ImageDelivery;
 import io.skep.swarm.service.supply.ImageNeed;
+import io.skep.swarm.service.task.DefaultStopTimeout;
 import io.skep.swarm.service.writer.SoleWriter;
 import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ public record UpdateService(
                             RemovedFields.removeFrom(spec, removed, fields);
                             ServiceDocument.patch(spec, address, fields, references, context.ownership());
                             if (!keepsTasks) {
-                                leaveDeposedNetworksIfSlow(spec, references);
+                                leaveDeposedNetworksIfSlow(context, spec, references);
                             }
                             ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
                             return forceIfStuck(new SwarmService(current), spec, blocked);
@@ -139,8 +140,9 @@ public record UpdateService(
     }
 
     /** Other services leave a replaced network in a second update, in which Swarm alone waits for the old task. */
-    private static void leaveDeposedNetworksIfSlow(ObjectNode spec, ServiceReferences references) {
-        if (SoleWriter.isSlow(WriterUpdate.withSpec(spec))
+    private static void leaveDeposedNetworksIfSlow(
+            ApplyContext context, ObjectNode spec, ServiceReferences references) {
+        if (SoleWriter.isSlow(WriterUpdate.withSpec(spec), DefaultStopTimeout.of(context))
                 && spec.at("/TaskTemplate/Networks") instanceof ArrayNode attachments) {
             attachments.removeIf(attachment -> references
                     .deposedNetworks()

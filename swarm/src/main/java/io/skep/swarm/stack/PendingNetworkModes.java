@@ -72,7 +72,7 @@ public final class PendingNetworkModes implements PlannedImplication {
         return keep(topology, state, service -> !getsNewTasks(service, draft));
     }
 
-    private static boolean getsNewTasks(Address service, Draft draft) {
+    static boolean getsNewTasks(Address service, Draft draft) {
         return draft.changes().change(service).builds()
                 && (draft.changes().valuesBefore(service).isEmpty()
                         || draft.withEffects().effects().on(service, Effect.StopsTasks.class).stream()

@@ -109,20 +109,21 @@ record StackReader(EvaluatedBlock block, SensitiveMarks marks, UnknownMarks unkn
         Mapping model = equivalents.map(Equivalents::model).orElse(project.model());
         Mapping hidden = new HiddenPlaces(project.reader().uses(), marks).hide(model);
         Mapping volumes = model.mapping("volumes");
+        List<Resource> resources = PendingNetworkModes.markAll(
+                OutsideValues.markAll(convert(project, hidden, project.reader()), project, names()), project, names());
         return DisposableData.mark(
                 block,
-                PendingNetworkModes.markAll(
-                        OutsideValues.markAll(convert(project, hidden, project.reader()), project, names()),
-                        project,
-                        names()),
+                followsCompose() ? ScaledServices.markAll(resources, project, names()) : resources,
                 key -> volumes.has(key) ? names().volumeName(key, volumes.mapping(key)) : key);
     }
 
     private List<Resource> convert(ComposeProject project, Mapping model, ComposeReader reader) {
-        boolean sharesBuilds =
-                spec().adapt() instanceof Entries adapt && Adaptation.of(adapt).followsCompose();
-        return new StackConverter(toStack(project, model, reader), block, spec(), project.directory(), sharesBuilds)
+        return new StackConverter(toStack(project, model, reader), block, spec(), project.directory(), followsCompose())
                 .convert();
+    }
+
+    private boolean followsCompose() {
+        return spec().adapt() instanceof Entries adapt && Adaptation.of(adapt).followsCompose();
     }
 
     /**

@@ -27,6 +27,7 @@ import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.image.ImagePlacement;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.stack.PendingNetworkModes;
+import io.skep.swarm.stack.ScaledServices;
 import io.skep.swarm.volume.DeclaredVolumes;
 import io.skep.swarm.volume.implied.ImpliedVolumes;
 import io.skep.swarm.volume.undeclared.KeptMounts;
@@ -67,6 +68,7 @@ final class Implications {
             new ImpliedSwarmFirewalls(),
             new ImpliedCaRotation(),
             new PendingNetworkModes(),
+            new ScaledServices(),
             new DataPathTunnels(),
             new KeptMounts(),
             new ImpliedVolumes());

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What a service's tasks are created from, which is also the spec of each task. A missing field is empty or zero. */
 public record TaskTemplate(JsonNode json) {
-    private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
 
     /** A mount. {@code fileSystem} is the option {@code type} of a volume's driver. */
     public record Mount(String type, String source, boolean readOnly, String driver, String fileSystem) {}
@@ -46,12 +46,22 @@ public record TaskTemplate(JsonNode json) {
 
     /** Returns how long the template lets a healthy task take to pass its first check: the start period, and one more interval. */
     public Duration timeToHealthy() {
-        return startPeriod()
-                .plusNanos(json.at("/ContainerSpec/Healthcheck/Interval").asLong(0));
+        return timeToHealthy(json.at("/ContainerSpec/Healthcheck"));
+    }
+
+    /** Does the same for the health check of a template or a container. */
+    public static Duration timeToHealthy(JsonNode check) {
+        return Duration.ofNanos(
+                check.path("StartPeriod").asLong(0) + check.path("Interval").asLong(0));
     }
 
     public Duration stopGracePeriod() {
-        return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(DEFAULT_GRACE_PERIOD.toNanos()));
+        return stopGracePeriod(DEFAULT_GRACE_PERIOD);
+    }
+
+    /** Returns the grace period on an engine that has this default. */
+    public Duration stopGracePeriod(Duration engineDefault) {
+        return Duration.ofNanos(json.at("/ContainerSpec/StopGracePeriod").asLong(engineDefault.toNanos()));
     }
 
     /** Returns whether a grace period is longer than the default, which is all that an engine gives a task when it shuts down. */

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -102,9 +103,13 @@ record DatabaseReader(ReadContext context, EngineReader manager) {
                         .filter(since -> since.plus(SETTLED).isBefore(context.now()))
                         .isPresent()
                 : !task.containerId().isEmpty() && task.lifetime().compareTo(SETTLED) > 0;
+        // A server that never passes its health check has opened the files all the same.
         boolean hasRun = task.isRunning()
-                || (task.state().equals("shutdown") && !task.containerId().isEmpty());
+                || task.state().equals("starting")
+                || (Set.of("shutdown", "complete").contains(task.state())
+                        && !task.containerId().isEmpty());
         return hasLasted
+                || task.error().contains("unhealthy container")
                 || (hasRun
                         && all.stream()
                                 .noneMatch(other ->

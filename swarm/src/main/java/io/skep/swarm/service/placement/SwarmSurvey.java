@@ -8,6 +8,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.Set;
  * What a manager reports about the swarm, including the nodes and services that skep does not manage.
  *
  * @param taskNodes the ID of the node of each task that is starting or running, by service ID; empty if the tasks were
- *     not read
+ *     not read. The first is that of the task which stays when Swarm scales the service down to one.
  * @param surplusTasks how many tasks share a slot with another that the swarm still wants, by service ID. A start-first
  *     update adds them.
  */
@@ -64,7 +65,11 @@ public record SwarmSurvey(
         Map<String, List<String>> byService = new HashMap<>();
         Map<String, Long> surplus = new HashMap<>();
         Set<String> slots = new HashSet<>();
-        for (SwarmTask task : SwarmTask.list(manager)) {
+        Comparator<SwarmTask> lastRemovedFirst = Comparator.comparing((SwarmTask task) -> !task.runsAsDesired())
+                .thenComparingLong(SwarmTask::slotNumber)
+                .thenComparing(SwarmTask::nodeId);
+        for (SwarmTask task :
+                SwarmTask.list(manager).stream().sorted(lastRemovedFirst).toList()) {
             // A wanted task that has ended is about to be restarted.
             if (!task.isUnwanted() && !slots.add(task.serviceId() + "." + task.slot())) {
                 surplus.merge(task.serviceId(), 1L, Long::sum);

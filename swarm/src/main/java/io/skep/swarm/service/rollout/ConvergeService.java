@@ -4,7 +4,6 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
@@ -191,12 +190,16 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     }
 
     private RolloutStatus evaluate(
-            ApplyContext context, RolloutMonitor monitor, GraceWait oldTasks, RolloutSnapshot snapshot) {
+            ApplyContext context, RolloutMonitor monitor, GraceWait oldTasks, RolloutSnapshot snapshot)
+            throws InterruptedException {
         if (snapshot.runningTasks().size() < snapshot.desiredCount()
                 && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
             monitor.restartTimeLimits(context.now());
         }
-        return monitor.evaluate(snapshot, context.now());
+        RolloutStatus status = monitor.evaluate(snapshot, context.now());
+        boolean hasMoreTime = status instanceof RolloutStatus.Failed
+                && monitor.allowTimeToHealthy(StartingContainers.timeToHealthy(context, snapshot));
+        return hasMoreTime ? new RolloutStatus.InProgress() : status;
     }
 
     private RolloutMonitor monitorFrom(ApplyContext context, Reading first) {
@@ -250,7 +253,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
         }
     }
 
-    private Reading read(ReadContext context, EngineReader manager, ServiceSpec desired)
+    private Reading read(ApplyContext context, EngineReader manager, ServiceSpec desired)
             throws RemoteException, InterruptedException {
         String removed = "Service " + dockerName() + " was removed while skep was waiting for it to converge";
         SwarmService service = SwarmService.named(manager, dockerName())

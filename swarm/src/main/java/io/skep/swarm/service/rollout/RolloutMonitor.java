@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Evaluates successive snapshots of a service until it converges or fails. It performs no I/O, and the caller supplies
@@ -78,6 +79,7 @@ final class RolloutMonitor {
     private long maxReadyCount = -1;
     private boolean allTasksRun;
     private boolean rollingBack;
+    private Duration containersTimeToHealthy = Duration.ZERO;
 
     /**
      * Creates a monitor.
@@ -116,6 +118,13 @@ final class RolloutMonitor {
     void restartTimeLimits(Instant now) {
         lastProgress = now;
         unschedulableSince.replaceAll((_, _) -> now);
+    }
+
+    /** Gives starting tasks the time that their containers' health check allows. Returns whether they had less. */
+    boolean allowTimeToHealthy(Duration time) {
+        boolean isLonger = time.compareTo(containersTimeToHealthy) > 0;
+        containersTimeToHealthy = isLonger ? time : containersTimeToHealthy;
+        return isLonger;
     }
 
     /** Evaluates the next snapshot, taken at {@code now}. */
@@ -270,7 +279,7 @@ final class RolloutMonitor {
     private Instant deadline(RolloutSnapshot snapshot) {
         Duration startTime = snapshot.tasks().stream()
                 .filter(RolloutMonitor::isStarting)
-                .map(task -> task.template().timeToHealthy())
+                .flatMap(task -> Stream.of(task.template().timeToHealthy(), containersTimeToHealthy))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         return lastProgress.plus(progressTimeout).plus(snapshot.idleTime()).plus(startTime);
@@ -303,7 +312,7 @@ final class RolloutMonitor {
         return describeTask(snapshot, task) + ": " + task.error();
     }
 
-    private static boolean isStarting(SwarmTask task) {
+    static boolean isStarting(SwarmTask task) {
         return task.shouldRun() && task.state().equals("starting");
     }
 

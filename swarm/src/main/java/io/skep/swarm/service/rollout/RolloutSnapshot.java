@@ -1,16 +1,18 @@
 package io.skep.swarm.service.rollout;
 
-import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.task.DefaultStopTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,7 @@ record RolloutSnapshot(
 
     /** @param replicas the number of tasks to wait for, or empty for as many as the swarm wants */
     static RolloutSnapshot of(
-            ReadContext context, EngineReader manager, SwarmService service, ServiceSpec spec, Optional<Long> replicas)
+            ApplyContext context, EngineReader manager, SwarmService service, ServiceSpec spec, Optional<Long> replicas)
             throws RemoteException, InterruptedException {
         List<NodeView> nodes = manager.nodes();
         TreeMap<String, String> hostnames = new TreeMap<>();
@@ -71,7 +73,9 @@ record RolloutSnapshot(
                 .filter(task -> updating && task.runsAsDesired() && !updated.contains(task.id()))
                 .count();
         List<SwarmTask> stopping = all.stream()
-                .filter(SwarmTask::isStoppingSlowly)
+                .filter(task -> task.isRunning() && task.isUnwanted())
+                .filter(task ->
+                        TaskTemplate.isLongGracePeriod(task.template().stopGracePeriod(DefaultStopTimeout.of(context))))
                 .filter(task -> nodes.stream().anyMatch(node -> node.id().equals(task.nodeId()) && !node.isDown()))
                 .toList();
         return new RolloutSnapshot(

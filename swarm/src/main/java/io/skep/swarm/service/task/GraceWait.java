@@ -9,6 +9,7 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.document.Durations;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,12 +35,14 @@ public final class GraceWait {
     private static final int MAX_NAMES = 3;
 
     private final ApplyContext context;
+    private final Duration defaultPeriod;
     private final Map<String, Instant> firstSeen = new HashMap<>();
     private final Map<String, Instant> signalled = new HashMap<>();
     private Instant nextReport = Instant.MIN;
 
     public GraceWait(ApplyContext context) {
         this.context = context;
+        this.defaultPeriod = DefaultStopTimeout.of(context);
     }
 
     /** Notes that skep itself has just asked a task to stop, so that its period starts now. */
@@ -86,7 +89,9 @@ public final class GraceWait {
         List<LiveTask> inPeriod =
                 live.stream().filter(task -> now.isBefore(deadline(task))).toList();
         List<String> slow = inPeriod.stream()
-                .filter(LiveTask::isSlow)
+                .filter(task -> task.gracePeriod(defaultPeriod)
+                        .map(TaskTemplate::isLongGracePeriod)
+                        .orElse(true))
                 .map(task -> task.name() + " (" + timeLeft(task, now) + ")")
                 .sorted()
                 .toList();
@@ -100,7 +105,7 @@ public final class GraceWait {
 
     /** Counts on skep's own clock, so that a manager's clock that is wrong cannot shorten the wait. */
     private Instant deadline(LiveTask task) {
-        Duration period = task.gracePeriod().orElse(UNKNOWN_PERIOD);
+        Duration period = task.gracePeriod(defaultPeriod).orElse(UNKNOWN_PERIOD);
         Instant asked = signalled.get(task.id());
         return asked != null
                 ? asked.plus(period)
@@ -109,10 +114,10 @@ public final class GraceWait {
 
     /** The task may have been stopping since before this wait. The swarm's order was then its last change. */
     private String timeLeft(LiveTask task, Instant now) {
-        if (task.gracePeriod().isEmpty()) {
+        if (task.gracePeriod(defaultPeriod).isEmpty()) {
             return "its service was removed; up to " + format(Duration.between(now, deadline(task))) + " left";
         }
-        Duration period = task.gracePeriod().get();
+        Duration period = task.gracePeriod(defaultPeriod).get();
         Instant seen = firstSeen.getOrDefault(task.id(), now);
         Instant asked = signalled.getOrDefault(
                 task.id(),

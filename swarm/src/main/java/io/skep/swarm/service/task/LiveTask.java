@@ -35,13 +35,15 @@ record LiveTask(String id, String name, Optional<SwarmTask> listed, Optional<Lis
     }
 
     /** Returns the grace period, which only the managers know. */
-    Optional<Duration> gracePeriod() {
-        return listed.map(task -> task.template().stopGracePeriod());
+    Optional<Duration> gracePeriod(Duration engineDefault) {
+        return listed.map(task -> task.template().stopGracePeriod(engineDefault));
     }
 
     /** Returns whether the task may need more time than an engine that shuts down gives it. */
     boolean isSlow() {
-        return gracePeriod().map(TaskTemplate::isLongGracePeriod).orElse(true);
+        return gracePeriod(TaskTemplate.DEFAULT_GRACE_PERIOD)
+                .map(TaskTemplate::isLongGracePeriod)
+                .orElse(true);
     }
 
     /** A drain leaves the tasks of a replicated job running. */

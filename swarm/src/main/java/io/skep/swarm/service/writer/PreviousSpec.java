@@ -9,7 +9,6 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,7 @@ public final class PreviousSpec {
         Set<String> newIds = newTasks.stream().map(SwarmTask::id).collect(Collectors.toSet());
         boolean hadEnded = SwarmTask.ofService(manager, service.id()).stream()
                 .filter(task -> !newIds.contains(task.id()))
-                .max(Comparator.comparing(task -> task.createdAt().orElse(Instant.MIN)))
+                .max(Comparator.comparingLong(SwarmTask::version))
                 .filter(task ->
                         task.isComplete() && !task.template().restartCondition().equals("any"))
                 .isPresent();

@@ -29,8 +29,8 @@ public final class SoleWriter {
     }
 
     /** Returns whether a service is a sole writer whose tasks may outlast Swarm's wait. */
-    public static boolean isSlow(SwarmService service) {
-        return outlastsSwarm(service.template().stopGracePeriod())
+    public static boolean isSlow(SwarmService service, Duration defaultPeriod) {
+        return outlastsSwarm(service.template().stopGracePeriod(defaultPeriod))
                 && !exclusive(service).isEmpty();
     }
 
@@ -89,13 +89,10 @@ public final class SoleWriter {
     }
 
     /** Returns whether a {@link WriterUpdate} between these attributes stops all tasks before it starts the first new one. */
-    public static boolean stopsForUpdate(ServiceSpec before, ServiceSpec after) {
+    public static boolean stopsForUpdate(ServiceSpec before, ServiceSpec after, Duration defaultPeriod) {
         return !exclusive(after).isEmpty()
                 && !after.update().startsFirst()
-                && before.stopGracePeriod()
-                        .known()
-                        .filter(SoleWriter::outlastsSwarm)
-                        .isPresent()
+                && outlastsSwarm(before.stopGracePeriod().known().orElse(defaultPeriod))
                 && !waitsForPort(Placement.of(before), Placement.of(after));
     }
 }

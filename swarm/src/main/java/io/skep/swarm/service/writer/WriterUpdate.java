@@ -15,6 +15,7 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.FailureAction;
+import io.skep.swarm.service.task.DefaultStopTimeout;
 import io.skep.swarm.service.task.GracePeriods;
 import java.time.Duration;
 import java.util.Collections;
@@ -119,8 +120,8 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
                 .anyMatch(task -> isSlow(task.template()));
     }
 
-    private static boolean isSlow(TaskTemplate template) {
-        return SoleWriter.outlastsSwarm(template.stopGracePeriod());
+    private boolean isSlow(TaskTemplate template) {
+        return SoleWriter.outlastsSwarm(template.stopGracePeriod(DefaultStopTimeout.of(context)));
     }
 
     /** Returns what Swarm replaces a task on its own node for. A change of the placement only moves tasks to other nodes. */

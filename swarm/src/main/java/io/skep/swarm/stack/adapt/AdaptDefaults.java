@@ -21,8 +21,7 @@ public final class AdaptDefaults {
     private AdaptDefaults() {}
 
     /**
-     * Returns how long a task may take to become healthy. That is half of the stack's {@code wait}, so that apply is
-     * still waiting when Swarm gives up on a task and rolls back.
+     * Returns how long a task may take to become healthy. That is half of the stack's {@code wait}.
      */
     static Duration startPeriod(Value wait) {
         return Durations.parse(wait instanceof Value.Text(String text) ? text : WAIT)

@@ -66,7 +66,7 @@ record ServiceDefaults(StackSpec stack, Mapping definition) {
     }
 
     /**
-     * Such a service gets no update settings. A job cannot have any, and with them Swarm would roll back a task that
+     * Such a service gets no update settings for Swarm. A job cannot have any, and with them Swarm would roll back a task that
      * exits, even with success.
      */
     private static boolean runsOnce(ServiceSpec service) {

@@ -124,7 +124,6 @@ final class HostChoice {
                 .flatMap(List::stream)
                 .flatMap(id -> Stream.ofNullable(hostsByNodeId.get(id)))
                 .distinct()
-                .sorted()
                 .toList();
     }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
+import io.skep.swarm.service.writer.WriterUpdate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +56,39 @@ class RolloutMonitorTest {
         monitor.evaluate(updateSnapshot("updating", runningTask("t1", 1)), START);
         assertThat(monitor.evaluate(updateSnapshot("updating", runningTask("t1", 1)), START.plusSeconds(20)))
                 .isEqualTo(new RolloutStatus.InProgress());
+    }
+
+    @Test
+    void the_delay_and_the_watch_of_an_update_do_not_count_against_wait() {
+        SwarmService service = WriterUpdate.withSpec(
+                EngineJson.parse("{\"UpdateConfig\": {\"Delay\": 600000000000, \"Monitor\": 5000000000}}"));
+        assertThat(service.rolloutWatch()).isEqualTo(Duration.ofSeconds(601));
+        Duration idle = service.rolloutDelay().plus(service.rolloutWatch());
+        RolloutSnapshot watched =
+                new RolloutSnapshot(1, List.of(runningTask("t1", 1)), 0, List.of(), "updating", "", idle, Map.of());
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(watched, START);
+
+        assertThat(monitor.evaluate(watched, START.plus(idle))).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(watched, START.plus(idle).plusSeconds(600)))
+                .isInstanceOf(RolloutStatus.Failed.class);
+    }
+
+    @Test
+    void nor_does_the_start_period_of_the_service_or_of_its_image() {
+        SwarmTask starting = task("t1", 1, "starting", "");
+        ((ObjectNode) starting.json())
+                .withObject("/Spec/ContainerSpec/Healthcheck")
+                .put("StartPeriod", Duration.ofHours(1).toNanos());
+        RolloutSnapshot snapshot = updateSnapshot("updating", starting);
+        RolloutMonitor monitor = monitor(Set.of());
+        monitor.evaluate(snapshot, START);
+        assertThat(monitor.evaluate(snapshot, START.plusSeconds(3600))).isEqualTo(new RolloutStatus.InProgress());
+        assertThat(monitor.evaluate(snapshot, START.plusSeconds(7200))).isInstanceOf(RolloutStatus.Failed.class);
+
+        assertThat(monitor.allowTimeToHealthy(Duration.ofHours(2))).isTrue();
+
+        assertThat(monitor.evaluate(snapshot, START.plusSeconds(7200))).isEqualTo(new RolloutStatus.InProgress());
     }
 
     @Test

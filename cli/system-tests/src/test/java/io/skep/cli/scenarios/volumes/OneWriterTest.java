@@ -119,6 +119,15 @@ class OneWriterTest extends FleetFixture {
     }
 
     @Test
+    void the_default_stop_timeout_of_the_engines_counts_where_a_service_sets_no_period() throws IOException {
+        writeTopology(HOSTS.replace("engine {}", "engine { options = { default-stop-timeout = 120 } }")
+                + DB.replace("stop_grace_period = \"5m\"", ""));
+        succeed("apply", "-auto-approve");
+
+        assertThat(release()).contains(STOPPING);
+    }
+
+    @Test
     void a_bind_mount_counts_and_a_read_only_mount_does_not() throws IOException {
         deploy(DB.replace("source = \"data\"", "type = \"bind\"\nsource = \"/srv\""));
         assertThat(release()).contains(STOPPING);
