@@ -83,8 +83,8 @@ public record PullFailure(ImageName image, Cause cause, String answer) {
                 "The registry speaks plain HTTP. If the network is trusted, add insecure_registries = [\"" + registry
                         + "\"] to the engine blocks.";
             case UNKNOWN_AUTHORITY ->
-                "The hosts do not trust the registry's CA. Add a `file` block that writes the CA's certificate to"
-                        + " /etc/docker/certs.d/" + registry + "/ca.crt on each host.";
+                "The hosts do not trust the registry's CA. Add a top-level `file` block with path ="
+                        + " \"/etc/docker/certs.d/" + registry + "/ca.crt\", and the CA's certificate as its content.";
             case INVALID_CERTIFICATE ->
                 "Give " + registry + " a certificate that is valid now and has that name among its subject"
                         + " alternative names, and check the hosts' clocks.";

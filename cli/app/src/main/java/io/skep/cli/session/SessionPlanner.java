@@ -1,5 +1,6 @@
 package io.skep.cli.session;
 
+import io.skep.swarm.warning.ServiceWarnings;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.WorkspaceVariables;
 import io.skep.cli.takeover.PendingFiles;
@@ -197,6 +198,9 @@ public final class SessionPlanner {
         all.addAll(result.plan().isEmpty() ? result.diagnostics().list() : List.of());
         all.removeIf(warning -> found.stream().anyMatch(error -> repeatsAsError(error, warning)));
         all.addAll(found);
+        List<Diagnostic> errors = all.stream().filter(Diagnostic::isError).toList();
+        all.removeIf(warning -> ServiceWarnings.IMAGE_NOT_RESOLVED.matches(warning)
+                && errors.stream().anyMatch(error -> error.hint().equals(warning.hint())));
         session.reporter().diagnostics(all, loaded.sources());
         return Optional.empty();
     }

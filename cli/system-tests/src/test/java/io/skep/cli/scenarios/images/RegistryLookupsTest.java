@@ -62,6 +62,19 @@ class RegistryLookupsTest extends FleetFixture {
     }
 
     @Test
+    void a_refused_release_names_its_cure_once() throws IOException {
+        deployFollowers();
+        world.registry().push("redis:8");
+        world.registry().failWith("x509: certificate signed by unknown authority");
+        edit("count         = 3", "count         = 1");
+        edit("redis:7", "redis:8");
+
+        assertThat(unwrap(skep.run("plan").toString()))
+                .contains("Image is not available")
+                .containsOnlyOnce("/etc/docker/certs.d/docker.io/ca.crt");
+    }
+
+    @Test
     void a_tag_gets_the_digest_that_the_nodes_have_pulled_if_the_rate_limit_is_used_up() throws IOException {
         String digest = world.registry().push("redis:7");
         writeTopology(HOST + "service \"first\" {\n image = \"redis:7\"\n resolve_image = \"never\"\n}\n");
