@@ -79,11 +79,6 @@ public interface ApplyContext extends ReadContext {
         return Optional.empty();
     }
 
-    /** Returns the commit, the user and the time of this apply. Outside a step, only the time is known. */
-    default ReleaseOrigin origin() {
-        return new ReleaseOrigin(Optional.empty(), "", now());
-    }
-
     /** Tells the history which image a service gets, unless the image is sensitive. Outside a step, does nothing. */
     default void recordImage(Address service, String image) {}
 

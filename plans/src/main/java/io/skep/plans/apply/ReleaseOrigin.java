@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Where a release comes from. All steps of one apply have the same origin.
+ * Where a release comes from.
  *
  * @param commit the commit at which the plan was made; empty outside a Git repository, and for a command's plan
  * @param user who runs the apply, as in the history

@@ -23,7 +23,12 @@ public record Release(long number, long previous, Optional<ReleaseOrigin> origin
 
     /** Returns {@code release 3}, or {@code release 3 (3f2a9c1)} if it has a commit. */
     public String title() {
+        return title(number, commit());
+    }
+
+    /** Returns the title of a release that no apply has begun. */
+    public static String title(long number, Optional<GitCommit> commit) {
         return "release " + number
-                + commit().map(commit -> " (" + commit.brief() + ")").orElse("");
+                + commit.map(known -> " (" + known.brief() + ")").orElse("");
     }
 }

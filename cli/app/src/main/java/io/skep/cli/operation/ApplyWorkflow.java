@@ -192,7 +192,7 @@ public final class ApplyWorkflow {
         }
         if (result.isComplete()) {
             reportFindings(plan, result);
-            session.reporter().applyCompleted(plan, operation, elapsed);
+            session.reporter().applyCompleted(plan, result.state(), operation, elapsed);
             SortedMap<String, Value> outputs = result.state().outputs();
             session.reporter()
                     .outputs(

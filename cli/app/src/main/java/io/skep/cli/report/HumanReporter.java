@@ -13,6 +13,7 @@ import io.skep.cli.view.cost.CostView;
 import io.skep.cli.view.diff.OutputView;
 import io.skep.cli.view.message.DiagnosticsView;
 import io.skep.cli.view.message.HostMessages;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.summary.OmissionsView;
 import io.skep.cli.view.plan.summary.PlanConclusion;
@@ -28,6 +29,7 @@ import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.state.RunFinding;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -159,10 +161,11 @@ public final class HumanReporter implements Reporter {
     public void applyStarted(Plan plan) {}
 
     @Override
-    public void applyCompleted(Plan plan, String operation, String elapsed) {
+    public void applyCompleted(Plan plan, State after, String operation, String elapsed) {
         PlanSummary summary = PlanSummary.shown(plan, components.get().types(), detail);
         String label = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
         String completion = summary.completion(label);
+        ReleaseNames.ofApply(plan, after).forEach(line -> display.print(width.wrapMessage(line)));
         display.print(style.bold(summary.deferred() == 0 ? style.green(completion) : completion) + " Resources: "
                 + summary.appliedText() + ". Took " + elapsed + ".");
     }

@@ -11,7 +11,6 @@ import io.skep.cli.view.cost.CostView;
 import io.skep.cli.view.plan.JsonFragments;
 import io.skep.cli.view.plan.json.ImpactJson;
 import io.skep.cli.view.plan.summary.OmissionsView;
-import io.skep.cli.view.plan.summary.PlanSummary;
 import io.skep.cli.view.progress.JsonProgress;
 import io.skep.cli.view.progress.ProgressDisplay;
 import io.skep.cli.view.progress.Ticker;
@@ -21,6 +20,7 @@ import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.files.TopologySources;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -102,8 +102,8 @@ public final class JsonReporter implements Reporter {
     }
 
     @Override
-    public void applyCompleted(Plan plan, String operation, String elapsed) {
-        output.applyCompleted(PlanSummary.of(plan), operation);
+    public void applyCompleted(Plan plan, State after, String operation, String elapsed) {
+        output.applyCompleted(plan, after, operation);
     }
 
     @Override

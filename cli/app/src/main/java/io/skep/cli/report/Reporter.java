@@ -9,6 +9,7 @@ import io.skep.drivers.price.FleetCost;
 import io.skep.plans.core.apply.ApplyResult;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
@@ -69,7 +70,7 @@ public interface Reporter extends Rehearsal.Observer, AutoCloseable {
      *
      * @param operation {@code apply}, {@code destroy} or {@code import}
      */
-    void applyCompleted(Plan plan, String operation, String elapsed);
+    void applyCompleted(Plan plan, State after, String operation, String elapsed);
 
     /**
      * Reports what an apply found when it read the resources that it had touched, after its last step.

@@ -1,6 +1,5 @@
 package io.skep.cli.session;
 
-import io.skep.swarm.warning.ServiceWarnings;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.WorkspaceVariables;
 import io.skep.cli.takeover.PendingFiles;
@@ -37,6 +36,7 @@ import io.skep.plans.provider.terraform.TerraformStateCheck;
 import io.skep.plans.text.value.Value;
 import io.skep.provision.login.LoginCheck;
 import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,13 @@
 package io.skep.cli.view;
 
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.state.RunRecord;
 import io.skep.plans.core.store.RunHistory;
+import io.skep.swarm.service.release.ReleaseSubject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -46,6 +48,11 @@ public final class HistoryJson {
                 .with("ended", run.ended().map(HistoryJson::format))
                 .withEach("changes", run.changes(), HistoryJson::changeJson)
                 .with("omitted_changes", run.omittedChanges())
+                .withEach(
+                        "releases",
+                        run.releases(),
+                        each -> ReleaseNames.json(ReleaseSubject.parse(each.subject()), each.release())
+                                .with("rollback", each.rollback()))
                 .withEach("findings", run.findings(), FindingsView::json)
                 .withIf(
                         !failures.isEmpty(),

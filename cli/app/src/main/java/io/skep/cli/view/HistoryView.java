@@ -33,7 +33,7 @@ public record HistoryView(Instant now, String invocation) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
-    /** Returns a table with one row for each run, and one with the images that the runs released. */
+    /** Returns a table with one row for each run, one with the runs' releases, and one with their images. */
     public String list(RunHistory.Listing listing) {
         if (listing.runs().isEmpty()) {
             return "The history is empty. It starts with the first `" + invocation + " apply`.";
@@ -49,7 +49,7 @@ public record HistoryView(Instant now, String invocation) {
                     label(run.outcome()),
                     summary(run));
         }
-        return table.render() + images(listing.runs(), RunChange::releasesImage)
+        return table.render() + releases(listing.runs()) + images(listing.runs(), RunChange::releasesImage)
                 + (listing.older() == 0 ? "" : "\n" + listing.older() + " more. Pass -limit=0 to list all runs.")
                 + "\nRun `" + invocation + " history "
                 + listing.runs().getFirst().serial() + "` to see a run in full.";
@@ -78,6 +78,7 @@ public record HistoryView(Instant now, String invocation) {
             table.addRow(label(change.action()), change.address().toString(), result, details);
         }
         text.append(table.isEmpty() ? "" : "\n" + table.render());
+        text.append(releases(List.of(run)));
         text.append(images(List.of(run), change -> change.deployedImage().isPresent()));
         text.append(
                 run.findings().isEmpty()
@@ -87,6 +88,19 @@ public record HistoryView(Instant now, String invocation) {
                                         run.findings(), UnaryOperator.identity(), /* full= */ true, TextWidth.PIPE));
         failures.forEach(failure -> text.append("\nError: " + failure.address() + ": " + failure.error() + "\n"));
         return text.toString().stripTrailing();
+    }
+
+    private static String releases(List<RunRecord> runs) {
+        Table table = new Table("RUN", "RELEASE OF", "RESULT", "RELEASE");
+        for (RunRecord run : runs) {
+            run.releases()
+                    .forEach(each -> table.addRow(
+                            Long.toString(run.serial()),
+                            each.subject(),
+                            label(run.outcome()),
+                            (each.rollback() ? "back to " : "") + each.release().title()));
+        }
+        return table.isEmpty() ? "" : "\n" + table.render();
     }
 
     private static String images(List<RunRecord> runs, Predicate<RunChange> isShown) {

@@ -3,6 +3,7 @@ package io.skep.cli.view;
 import io.skep.cli.health.CertificateHealth;
 import io.skep.cli.health.ClusterReading;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.ResourceStatus;
@@ -55,6 +56,7 @@ public final class StatusJson {
                                 .toList())
                 .withEach("drift", cluster.refresh().drift(), StatusJson::driftJson)
                 .with("swarm", cluster.swarm().map(StatusJson::swarmJson))
+                .with("releases", ReleaseNames.stateJson(state))
                 .withEach("volumes", cluster.volumes(), VolumesView::json)
                 .withEach("legacy_swarm", cluster.legacy(), LegacySwarmView::json)
                 .with("problems", problems.lines())

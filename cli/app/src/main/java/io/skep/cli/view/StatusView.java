@@ -8,6 +8,7 @@ import io.skep.cli.health.HostHealth;
 import io.skep.cli.health.ServiceCondition;
 import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.cli.terminal.Table;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.expiry.Expiry;
@@ -47,6 +48,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
                         renderCompactly(hostTable()),
                         renderCompactly(serviceTable(services)),
                         renderCompactly(scheduleTable(services)),
+                        renderReleases(problems),
                         new VolumesView(health.inputs().now()).status(cluster.volumes()),
                         new LegacySwarmView(cluster.legacy()).text(),
                         problems.text(allIsWell()),
@@ -61,10 +63,18 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         return renderExpiry()
                 + renderHosts()
                 + cluster.swarm().map(StatusView::renderSwarm).orElse("")
+                + renderReleases(problems)
                 + new VolumesView(health.inputs().now()).status(cluster.volumes())
                 + new LegacySwarmView(cluster.legacy()).text()
                 + (health.problems().isEmpty() ? "\n" : "\nNeeds attention:\n\n")
                 + problems.text("No drift.");
+    }
+
+    private String renderReleases(ProblemsView problems) {
+        List<String> lines = ReleaseNames.ofState(cluster.state());
+        return lines.isEmpty()
+                ? ""
+                : "\n" + problems.wrap(String.join("\n", lines)).stripTrailing() + "\n";
     }
 
     private String renderExpiry() {

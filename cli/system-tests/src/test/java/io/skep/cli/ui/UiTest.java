@@ -149,6 +149,17 @@ class UiTest {
     }
 
     @Test
+    void a_service_has_the_name_of_its_release() throws Exception {
+        try (ServedFleet ui = serve()) {
+            JsonNode release = ui.awaitFleet(_ -> true).at("/services/0/releases/0");
+
+            assertThat(release.path("title").asString()).isEqualTo("release 1");
+            assertThat(release.path("standing").asString()).isEqualTo("live");
+            assertThat(release.path("time").asString()).isNotEmpty();
+        }
+    }
+
+    @Test
     void a_definition_shows_only_the_free_text_that_the_topology_has_unmarked() throws Exception {
         // This is too short for redaction, so only its mark can hide it.
         Files.writeString(directory.resolve("pin.txt"), "q7z");

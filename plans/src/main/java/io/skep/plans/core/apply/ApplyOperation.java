@@ -350,7 +350,7 @@ public final class ApplyOperation {
             JournalWriter writer = recordStart(journal);
             writer.enqueue(entries.releaseEntries(origin));
             announceSteps();
-            PlanExecutor.ExecutionResult result = executeSteps(writer, origin);
+            PlanExecutor.ExecutionResult result = executeSteps(writer);
             recordEnd(writer, result);
             enter(Event.ApplyPhase.READ_BACK);
             List<RunFinding> findings = boundedReadBack.findings(reach(result), context.redactor());
@@ -397,7 +397,7 @@ public final class ApplyOperation {
             return writer;
         }
 
-        private PlanExecutor.ExecutionResult executeSteps(JournalWriter writer, ReleaseOrigin origin) {
+        private PlanExecutor.ExecutionResult executeSteps(JournalWriter writer) {
             Set<Address> deleted = plan.changes().stream()
                     .filter(Change.Delete.class::isInstance)
                     .map(Change::address)
@@ -412,7 +412,7 @@ public final class ApplyOperation {
                     resourcesAfterPlan());
             LateCheck.Watch watch = lateCheck.start(plan, view.desired(), view, refresh.cache());
             StepRunner runner =
-                    new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, origin, followsPlanning);
+                    new StepRunner(view, writer, entries, conditions, json, stopSignal, watch, followsPlanning);
             boolean destroysEverything = plan.desired().isEmpty();
             PlanExecutor.ExecutionResult result = new PlanExecutor(
                             plan.steps(),

@@ -2,7 +2,6 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.RegistryCredentials;
-import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshView;
@@ -47,7 +46,6 @@ record StepContext(
         Consumer<Diagnostic> warnings,
         Predicate<Diagnostic> consent,
         BiConsumer<Address, String> images,
-        ReleaseOrigin origin,
         boolean followsPlanning,
         ReleaseJournal releases)
         implements DelegatingApplyContext {

@@ -2,7 +2,6 @@ package io.skep.plans.core.apply;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.PartialResultException;
-import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Deciding;
@@ -60,7 +59,6 @@ final class StepRunner {
     private final StoredJson json;
     private final StopSignal stopSignal;
     private final LateCheck.Watch watch;
-    private final ReleaseOrigin origin;
     private final boolean followsPlanning;
     private final List<Diagnostic> warnings = new CopyOnWriteArrayList<>();
 
@@ -99,7 +97,6 @@ final class StepRunner {
             StoredJson json,
             StopSignal stopSignal,
             LateCheck.Watch watch,
-            ReleaseOrigin origin,
             boolean followsPlanning) {
         this.view = view;
         this.redactor = view.context().redactor();
@@ -109,7 +106,6 @@ final class StepRunner {
         this.journalEntries = journalEntries;
         this.stopSignal = stopSignal;
         this.watch = watch;
-        this.origin = origin;
         this.followsPlanning = followsPlanning;
         this.json = json;
     }
@@ -190,7 +186,6 @@ final class StepRunner {
                 warnings::add,
                 watch::accepts,
                 journal::noteImage,
-                origin,
                 followsPlanning,
                 journal);
         watch.beforeStep(planned.step(), context);

@@ -3,6 +3,8 @@ package io.skep.plans.core.state;
 import io.skep.plans.core.state.RunChange.Action;
 import io.skep.plans.core.state.RunChange.Progress;
 import io.skep.plans.core.state.RunRecord.Outcome;
+import io.skep.plans.release.ReleaseRecord;
+import io.skep.plans.release.Transition.Purpose;
 import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ public final class RunProgress {
 
     private final Map<String, RunChange> steps = new LinkedHashMap<>();
     private final List<RunChange> stateUpdates = new ArrayList<>();
+    private final Map<String, RunRelease> releases = new LinkedHashMap<>();
     private Outcome outcome = Outcome.RUNNING;
 
     public static RunProgress of(List<JournalEntry> entries) {
@@ -50,7 +53,14 @@ public final class RunProgress {
                     case "stopped" -> Outcome.INTERRUPTED;
                     default -> Outcome.FAILED;
                 };
-            case JournalEntry.Opened _, JournalEntry.Outputs _, JournalEntry.Released _, JournalEntry.Restored _ -> {}
+            case JournalEntry.Released(String subject, ReleaseRecord record) ->
+                record.unfinished()
+                        .filter(transition -> transition.purpose() != Purpose.REMOVAL)
+                        .ifPresent(transition -> releases.put(
+                                subject,
+                                new RunRelease(
+                                        subject, transition.target(), transition.purpose() == Purpose.ROLLBACK)));
+            case JournalEntry.Opened _, JournalEntry.Outputs _, JournalEntry.Restored _ -> {}
         }
     }
 
@@ -85,6 +95,10 @@ public final class RunProgress {
         if (resources.computeIfPresent(address, (_, change) -> change.withProgress(Progress.DONE)) == null) {
             stateUpdates.add(RunChange.of(withoutSteps, address, "").withProgress(Progress.DONE));
         }
+    }
+
+    List<RunRelease> releases() {
+        return List.copyOf(releases.values());
     }
 
     Outcome outcome() {

@@ -28,7 +28,8 @@ public record RunRecord(
         Outcome outcome,
         List<RunChange> changes,
         int omittedChanges,
-        List<RunFinding> findings) {
+        List<RunFinding> findings,
+        List<RunRelease> releases) {
 
     /** Bounds the size of a record. A new swarm of 500 hosts has about 1,500 changes. */
     public static final int MAX_CHANGES = 2000;
@@ -56,6 +57,7 @@ public record RunRecord(
         omittedChanges += Math.max(0, changes.size() - MAX_CHANGES);
         changes = List.copyOf(changes.subList(0, Math.min(changes.size(), MAX_CHANGES)));
         findings = List.copyOf(findings.subList(0, Math.min(findings.size(), MAX_CHANGES)));
+        releases = List.copyOf(releases.subList(0, Math.min(releases.size(), MAX_CHANGES)));
     }
 
     /** Returns the record of a run that has just opened its journal. */
@@ -70,12 +72,23 @@ public record RunRecord(
                 Outcome.RUNNING,
                 List.of(),
                 /* omittedChanges= */ 0,
+                List.of(),
                 List.of());
     }
 
     public RunRecord withChanges(List<RunChange> planned) {
         return new RunRecord(
-                serial, origin, pid, locked, started, ended, outcome, planned, /* omittedChanges= */ 0, findings);
+                serial,
+                origin,
+                pid,
+                locked,
+                started,
+                ended,
+                outcome,
+                planned,
+                /* omittedChanges= */ 0,
+                findings,
+                releases);
     }
 
     /** Returns a copy in which the change that creates or updates a service, or a command's last step for it, has this image. */
@@ -90,16 +103,18 @@ public record RunRecord(
                 break;
             }
         }
-        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, known, omittedChanges, findings);
+        return new RunRecord(
+                serial, origin, pid, locked, started, ended, outcome, known, omittedChanges, findings, releases);
     }
 
     public RunRecord withFindings(List<RunFinding> found) {
-        return new RunRecord(serial, origin, pid, locked, started, ended, outcome, changes, omittedChanges, found);
+        return new RunRecord(
+                serial, origin, pid, locked, started, ended, outcome, changes, omittedChanges, found, releases);
     }
 
     public RunRecord withOutcome(Outcome newOutcome) {
         return new RunRecord(
-                serial, origin, pid, locked, started, ended, newOutcome, changes, omittedChanges, findings);
+                serial, origin, pid, locked, started, ended, newOutcome, changes, omittedChanges, findings, releases);
     }
 
     /** Returns a copy with the outcome and the progress that the run's journal shows. */
@@ -114,6 +129,7 @@ public record RunRecord(
                 progress.outcome(),
                 progress.applyTo(changes),
                 omittedChanges,
-                findings);
+                findings,
+                progress.releases());
     }
 }

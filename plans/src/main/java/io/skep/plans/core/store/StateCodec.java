@@ -33,8 +33,10 @@ public final class StateCodec {
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 
-    private static final ChecksummedDocument RUN_DOCUMENT =
-            new ChecksummedDocument("run", List.of(run -> run.putArray("findings"), StateCodec::addImages), List.of());
+    private static final ChecksummedDocument RUN_DOCUMENT = new ChecksummedDocument(
+            "run",
+            List.of(run -> run.putArray("findings"), StateCodec::addImages, run -> run.putArray("releases")),
+            List.of());
 
     private static final ChecksummedDocument DIGESTS_DOCUMENT =
             new ChecksummedDocument("digests", List.of(), List.of());

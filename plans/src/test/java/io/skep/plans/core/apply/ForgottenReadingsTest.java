@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Hosts;
-import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.apply.StepRunner.StepOutcome;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
@@ -30,10 +29,8 @@ import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,7 +177,6 @@ class ForgottenReadingsTest {
                     new StoredJson(new SecretDigest(plan.lineage()), context.types()),
                     fixture.stopSignal,
                     LateCheck.Watch.NONE,
-                    new ReleaseOrigin(Optional.empty(), "ann", Instant.EPOCH),
                     /* followsPlanning= */ false);
 
             read("before");

@@ -2,14 +2,18 @@ package io.skep.plans.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.backends.local.LocalBackend;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.RunChange;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunOrigin;
 import io.skep.plans.core.state.RunRecord;
+import io.skep.plans.core.state.RunRelease;
 import io.skep.plans.core.state.State;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.local.GitCommit;
+import io.skep.plans.release.Release;
 import io.skep.plans.resource.Address;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +62,7 @@ class RunHistoryTest {
                                 RunChange.Progress.FAILED,
                                 "")),
                 0,
+                List.of(),
                 List.of());
     }
 
@@ -96,9 +101,21 @@ class RunHistoryTest {
     }
 
     @Test
+    void reads_format_4() throws IOException, InterruptedException {
+        try (InputStream stored = Objects.requireNonNull(getClass().getResourceAsStream("run-4.json"))) {
+            backend.put("run-4.json", stored.readAllBytes());
+        }
+        ReleaseOrigin origin = new ReleaseOrigin(
+                GitCommit.parse("ab".repeat(20) + "-dirty"), "ann", Instant.parse("2026-01-01T00:00:00Z"));
+
+        assertThat(store.history().find(4).runs().getFirst().releases())
+                .containsExactly(new RunRelease("service web", new Release(2, 1, Optional.of(origin)), false));
+    }
+
+    @Test
     void a_record_of_a_newer_format_is_a_warning_that_hides_no_other_run() throws InterruptedException {
         store.history().write(fixture(1));
-        backend.put("run-2.json", "{\"format_version\": 4}".getBytes(StandardCharsets.UTF_8));
+        backend.put("run-2.json", "{\"format_version\": 5}".getBytes(StandardCharsets.UTF_8));
 
         RunHistory.Listing listing = store.history().newest(5);
 

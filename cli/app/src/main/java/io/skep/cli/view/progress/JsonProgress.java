@@ -2,6 +2,7 @@ package io.skep.cli.view.progress;
 
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextSanitizer;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.cli.view.plan.JsonFragments;
 import io.skep.cli.view.plan.json.ActionReason;
 import io.skep.cli.view.plan.json.ImpactJson;
@@ -11,6 +12,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.state.State;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
@@ -96,7 +98,10 @@ public final class JsonProgress implements ProgressDisplay {
                 "Plan: " + summary.plannedText(),
                 "change_summary",
                 JsonFragments.withOmissions(
-                        summaryFields(summary, "plan").with("impact", ImpactJson.of(plan)), plan.omissions()));
+                        summaryFields(summary, "plan")
+                                .with("impact", ImpactJson.of(plan))
+                                .with("releases", ReleaseNames.planJson(plan)),
+                        plan.omissions()));
         JsonWriter.Fields outputs = PlanJson.outputActions(plan, priorOutputs);
         if (!outputs.map().isEmpty()) {
             printOutputs(outputs);
@@ -111,12 +116,13 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     /** Prints the summary of a completed apply. */
-    public synchronized void applyCompleted(PlanSummary summary, String operation) {
+    public synchronized void applyCompleted(Plan plan, State after, String operation) {
+        PlanSummary summary = PlanSummary.of(plan);
         writeLine(
                 "info",
                 summary.completion("Apply") + " Resources: " + summary.appliedText(),
                 "change_summary",
-                summaryFields(summary, operation));
+                summaryFields(summary, operation).with("releases", ReleaseNames.applyJson(plan, after)));
     }
 
     public synchronized void printOutputs(SortedMap<String, Value> outputs) {

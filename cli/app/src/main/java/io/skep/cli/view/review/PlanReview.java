@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.view.cost.CostView;
 import io.skep.cli.view.message.HostMessages;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.cli.view.plan.PlanSection;
 import io.skep.cli.view.plan.PlanView;
 import io.skep.cli.view.plan.summary.HookRunsView;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
  *
  * @param topology the topology's name
  * @param conclusion the sentence that sums up the plan
- * @param impact the changes that the plan leaves out, the topics of its impact, and the hooks that will run
+ * @param impact the changes that the plan leaves out, its releases, the topics of its impact, and the hooks that will run
  * @param warnings the plan's warnings, with the most serious last. Each warning's {@code detail} is the complete text to
  *     show: it already includes the position in the topology, and the hint.
  * @param sections the changes, as text with ANSI color codes. The renderers use those codes to tell skep's own symbols,
@@ -60,6 +61,12 @@ public record PlanReview(
                 .map(group -> toShown(group, plan))
                 .toList();
         List<ImpactView.Topic> impact = new ArrayList<>(OmissionsView.topics(plan.omissions()));
+        List<ImpactView.Item> releases = ReleaseNames.ofPlan(plan).stream()
+                .map(line -> new ImpactView.Item("", line, ""))
+                .toList();
+        if (!releases.isEmpty()) {
+            impact.add(new ImpactView.Topic("Releases", /* severe= */ false, releases));
+        }
         impact.addAll(ImpactView.topics(plan, detail));
         HookRunsView.topic(plan, detail).ifPresent(impact::add);
         return new PlanReview(

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A real Git repository, which the user's own Git configuration does not affect. */
-record GitRepository(Path directory) {
+public record GitRepository(Path directory) {
 
-    static GitRepository create(Path directory, String hash) throws IOException, InterruptedException {
+    public static GitRepository create(Path directory, String hash) throws IOException, InterruptedException {
         GitRepository repository = new GitRepository(Files.createDirectories(directory));
         repository.git("init", "--initial-branch=main", "--object-format=" + hash);
         return repository;
@@ -25,7 +25,7 @@ record GitRepository(Path directory) {
     }
 
     /** Commits a file and returns the commit's ID. */
-    String commit(String name, String text) throws IOException, InterruptedException {
+    public String commit(String name, String text) throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve(name).getParent());
         Files.writeString(directory.resolve(name), text);
         git("add", "--all");
@@ -33,7 +33,7 @@ record GitRepository(Path directory) {
         return git("rev-parse", "HEAD");
     }
 
-    String git(String... arguments) throws IOException, InterruptedException {
+    public String git(String... arguments) throws IOException, InterruptedException {
         Stream<String> git =
                 Stream.of("git", "-C", directory.toString(), "-c", "user.name=Ann", "-c", "user.email=ann@example.com");
         CommandResult result = LocalProcess.quiet(

@@ -2,6 +2,8 @@ package io.skep.cli.ui.page;
 
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ServiceCondition;
+import io.skep.cli.health.StackRelease;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -13,11 +15,13 @@ import io.skep.swarm.health.ServiceDetails;
 import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.health.SwarmOverview;
 import io.skep.swarm.health.TaskFailures;
+import io.skep.swarm.service.release.ReleaseSubject;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.task.TaskInfo;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +35,7 @@ import java.util.stream.Collectors;
  * @param update the engine's state for the current or last update; empty if there is none
  * @param tasks the unfinished tasks, and the failed ones of the task history
  * @param stack the name of the service's stack, or an empty string
+ * @param releases the live release, followed by an unfinished one
  * @param definition the settings of the running service
  * @param obstacles one row for each node while a task waits for a node; otherwise empty
  */
@@ -51,7 +56,20 @@ record ServiceRow(
         String stack,
         List<SettingRow> definition,
         List<ObstacleRow> obstacles,
-        Optional<ScheduleRow> schedule) {
+        Optional<ScheduleRow> schedule,
+        List<ReleaseRow> releases) {
+
+    /** A release of the service or of its stack. {@code user} is empty if its origin is unknown. */
+    record ReleaseRow(String title, String user, Optional<Instant> time, String standing) {
+        static ReleaseRow of(StackRelease each) {
+            Optional<ReleaseOrigin> origin = each.release().origin();
+            return new ReleaseRow(
+                    each.release().title(),
+                    origin.map(ReleaseOrigin::user).orElse(""),
+                    origin.map(ReleaseOrigin::time),
+                    each.standing().name().toLowerCase(Locale.ROOT));
+        }
+    }
 
     /** A job's schedule. {@code result} is empty until a run has ended. */
     record ScheduleRow(String text, String result, Optional<Instant> lastRun, Optional<Instant> nextRun) {
@@ -117,6 +135,11 @@ record ServiceRow(
                 .filter(task -> !task.isFinished() || task.hasFailed())
                 .collect(
                         Collectors.groupingBy(TaskInfo::service, Collectors.mapping(TaskRow::of, Collectors.toList())));
+        Map<ReleaseSubject, List<ReleaseRow>> releases = StackRelease.listIn(
+                        health.inputs().state())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        StackRelease::subject, Collectors.mapping(ReleaseRow::of, Collectors.toList())));
         return swarm.status().services().stream()
                 .map(service -> {
                     ServiceCondition condition = ServiceCondition.of(service);
@@ -140,7 +163,12 @@ record ServiceRow(
                             details.stack(),
                             SettingRow.list(details.attributes(), declared.getOrDefault(service.name(), Entries.NONE)),
                             obstacles(details, swarm.status().nodes()),
-                            service.schedule().map(ScheduleRow::of));
+                            service.schedule().map(ScheduleRow::of),
+                            releases.getOrDefault(
+                                    details.stack().isEmpty()
+                                            ? new ReleaseSubject(/* isStack= */ false, service.name())
+                                            : new ReleaseSubject(/* isStack= */ true, details.stack()),
+                                    List.of()));
                 })
                 .toList();
     }

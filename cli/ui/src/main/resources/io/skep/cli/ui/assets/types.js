@@ -72,6 +72,7 @@
  * @property {string} stack
  * @property {{name: string, lines: string[]}[]} definition
  * @property {{hostId: string, reason: string}[]} obstacles
+ * @property {{title: string, user: string, time: ?string, standing: string}[]} releases
  */
 
 /**

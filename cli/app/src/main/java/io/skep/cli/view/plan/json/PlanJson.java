@@ -2,6 +2,7 @@ package io.skep.cli.view.plan.json;
 
 import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.cli.view.plan.BlockName;
 import io.skep.cli.view.plan.JsonFragments;
 import io.skep.cli.view.plan.OutputChange;
@@ -81,6 +82,7 @@ public final class PlanJson {
         Omissions omissions = plan.omissions();
         return JsonFragments.withOmissions(document, omissions)
                 .with("impact", ImpactJson.of(plan))
+                .with("releases", ReleaseNames.planJson(plan))
                 .withEach("warnings", plan.warnings(), warning -> JsonFragments.diagnostic(warning, sources))
                 .withEach("accepted_warnings", plan.acceptances(), PlanJson::acceptance)
                 .with("applyable", !plan.isEmpty())

@@ -4,6 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.message.DiagnosticsView;
+import io.skep.cli.view.message.ReleaseNames;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.ResourceTypes;
@@ -50,7 +51,10 @@ public final class PlanConclusion {
                     + width.wrapMessage(
                             style.bold(REFRESH_ONLY) + " Applying it saves the refreshed values to the state.\n");
         }
-        return omitted + accepted + warnings + ImpactView.render(plan, style, detail, width) + workspace
+        String releases = ReleaseNames.ofPlan(plan).stream()
+                .map(line -> width.wrapMessage(line + "\n"))
+                .collect(Collectors.joining());
+        return omitted + accepted + warnings + releases + ImpactView.render(plan, style, detail, width) + workspace
                 + style.bold("Plan: ") + PlanSummary.shown(plan, types, detail).plannedText() + ".\n";
     }
 

@@ -38,6 +38,17 @@ function rollout({ rollout: progress, desired, update, tone }) {
 }
 
 /**
+ * Names the live release of a service or its stack, and an unfinished one.
+ *
+ * @param {Service} [service]
+ */
+export function releases(service) {
+  return (service?.releases ?? [])
+    .map(({ title, user, time, standing }) => [title, time && `by ${user}, ${relative(time)}`, standing !== "live" && `(${standing})`].filter(Boolean).join(" "))
+    .join("; ");
+}
+
+/**
  * @param {Page} page
  * @param {string} title
  * @param {(service: Service) => boolean} [test]
@@ -83,6 +94,7 @@ export function serviceView(page, name) {
       { title: "Details", source: "swarm" },
       facts([
         ["Tasks", (!service.schedule || service.desired > 0) && replicas(service)],
+        ["Release", releases(service)],
         ["Mode", service.mode],
         ["Schedule", service.schedule?.text],
         ["Last run", lastRun(service)],

@@ -5,7 +5,7 @@ import { count, matches, sum } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, empty, heading, itemLink, meter, route } from "../widgets.js";
 import { problemCard, problemsOf } from "./problems.js";
-import { serviceTable } from "./services.js";
+import { releases, serviceTable } from "./services.js";
 import { volumeCard } from "./volumes.js";
 
 /** @import {Fleet, Page} from "../types.js" */
@@ -23,6 +23,7 @@ export function stacks(fleet) {
     return {
       name,
       services,
+      release: releases(services.find((service) => service.managed)),
       tone: worst?.tone ?? "idle",
       status: worst?.tone === "ok" ? "healthy" : `${worst?.name ?? ""}: ${worst?.status ?? ""}`,
       running: sum(services, (service) => service.running),
@@ -41,6 +42,7 @@ export function stacksView(page) {
       cell: ({ name, services }) => [itemLink(route("stacks", name), name), services.every(({ managed }) => !managed) && element("span.chip", {}, "unmanaged")],
     },
     STATUS_COLUMN,
+    { title: "Release", wide: true, value: ({ release }) => release },
     { title: "Services", value: ({ services }) => services.length },
     { title: "Tasks", value: ({ running }) => running, cell: ({ running, desired, tone }) => meter(running, desired, running < desired ? tone : "ok", `${running} / ${desired}`) },
   ]);
@@ -59,7 +61,7 @@ export function stackView(page, name) {
   if (!stack) return [heading(name), empty(page, "swarm", "The swarm has no such stack.")];
   const names = stack.services.map((service) => service.name);
   return [
-    heading(name, `${count(names.length, "service")}, ${count(stack.running, "task")}`, badge(stack.tone, stack.status)),
+    heading(name, [count(names.length, "service"), count(stack.running, "task"), stack.release].filter(Boolean).join(", "), badge(stack.tone, stack.status)),
     problemCard(page, names.flatMap((service) => problemsOf(page, "services", service))),
     serviceTable(page, "Services of the stack", (service) => service.stack === name),
     volumeCard(page, (volume) => volume.services.some((service) => names.includes(service))),

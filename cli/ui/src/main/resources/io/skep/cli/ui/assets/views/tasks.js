@@ -25,12 +25,12 @@ const COLUMNS = [
 ];
 
 /**
- * Shows an image without its digest.
+ * Shows an image without its digest, and a built one without the prefix that all of them have.
  *
  * @param {string} name
  */
 export function image(name) {
-  return element("span.mono.clip", { title: name }, name.split("@")[0]);
+  return element("span.mono.clip", { title: name }, name.replace(/^localhost:0\/[^/]+\/|@.*/g, ""));
 }
 
 /**
