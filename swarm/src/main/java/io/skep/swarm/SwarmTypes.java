@@ -54,13 +54,13 @@ import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.database.InitializedDatabases;
 import io.skep.swarm.service.database.SecondServers;
+import io.skep.swarm.service.hold.HoldRules;
 import io.skep.swarm.service.image.ImagesBeforeRollouts;
 import io.skep.swarm.service.image.KeptImagesAfterReleases;
 import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.service.image.StaleCredentials;
 import io.skep.swarm.service.release.ReleaseRules;
-import io.skep.swarm.service.release.RollbackRules;
 import io.skep.swarm.service.rules.CertificateLimits;
 import io.skep.swarm.service.rules.ContentInUse;
 import io.skep.swarm.service.rules.DistinctPorts;
@@ -214,7 +214,7 @@ public final class SwarmTypes {
                 new JobsAfterOutages(),
                 new ProtectIngress(),
                 new ContentInUse(),
-                new RollbackRules(),
+                new HoldRules(),
                 new ReleaseRules(),
                 new NetworkReplacementWarning(),
                 new UnmanagedNetworkUsers(),

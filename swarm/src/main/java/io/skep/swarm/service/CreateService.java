@@ -14,6 +14,7 @@ import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseGuard;
+import io.skep.swarm.service.hold.HiddenValues;
 import io.skep.swarm.service.release.ReleaseKeeper;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ServiceDocument;
@@ -40,7 +41,7 @@ public record CreateService(Address address, Entries spec) implements ObjectStep
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Entries desired = context.resolve(spec);
+        Entries desired = HiddenValues.resolve(context, address, spec);
         return Managers.execute(context, manager -> create(manager, context, desired));
     }
 

@@ -41,6 +41,7 @@ import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.release.BeginRollback;
 import io.skep.swarm.service.release.FreePorts;
+import io.skep.swarm.service.release.HeldValues;
 import io.skep.swarm.service.release.LiftHold;
 import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.RollBackService;
@@ -175,9 +176,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                         service.template().networkIds()),
                 ServiceReferences.contentReferencesById(context, spec));
         Entries values = ForcedUpdates.withOwedRestart(document, target)
-                .with(
-                        ServiceSchema.ROLLED_BACK,
-                        MarkRollback.isIn(target.outputs()) ? Values.bool(true) : Value.NOTHING)
+                .with(ServiceSchema.ROLLED_BACK, leavesRollback(target) ? Values.bool(true) : Value.NOTHING)
                 .with(ServiceSchema.STOPPED, StoppedSpec.isStopped(service) ? Values.bool(true) : Value.NOTHING);
         // Reporting a failure makes the next apply run the job again. That would be a surprise for an imported job,
         // which failed under another tool, and for a scheduled job, so their failures are not reported.
@@ -185,6 +184,16 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 && !service.labels().has(JobLabels.SCHEDULE)
                 && JobRun.isFailedJob(manager, service);
         return failed ? values.with(LAST_RUN, Values.text("failed")) : values;
+    }
+
+    /** Returns whether a service has values of a rollback, which no hold keeps any longer. */
+    private static boolean leavesRollback(RefreshTarget target) {
+        boolean hasHeldValues = target.stored()
+                .flatMap(HeldValues::in)
+                .filter(HeldValues::holdsAny)
+                .isPresent();
+        return (hasHeldValues || MarkRollback.isIn(target.outputs()))
+                && target.desired().flatMap(HeldValues::in).isEmpty();
     }
 
     @Override
@@ -207,7 +216,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         if (observed.get(LAST_RUN) instanceof Value.Text result) {
             revised.add(new Difference(LAST_RUN, result, Values.text("complete"), /* forcesReplacement= */ false));
         }
-        // The update that follows a rollback ends it, even if the topology has returned to the same release.
+        // The update that follows a hold ends the rollback, even if the topology has returned to the same release.
         // Any update also starts a service that was left stopped.
         for (String condition : List.of(ServiceSchema.ROLLED_BACK, ServiceSchema.STOPPED)) {
             if (observed.get(condition) instanceof Value.Bool holds) {
@@ -248,6 +257,9 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     @Override
     public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
             throws InterruptedException {
+        if (HeldValues.holdsImage(desired.spec())) {
+            return PinnedSpec.NONE;
+        }
         return new ImagePinner(context, desired, target).pin(observed);
     }
 

@@ -20,6 +20,7 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseGuard;
+import io.skep.swarm.service.hold.HiddenValues;
 import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.OldReleases;
 import io.skep.swarm.service.release.PlannedReleases;
@@ -76,7 +77,7 @@ public record UpdateService(
 
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
-        Entries desired = context.resolve(spec);
+        Entries desired = HiddenValues.resolve(context, address, spec);
         ReleaseKeeper keeper = ReleaseKeeper.of(context);
         return Managers.execute(context, manager -> {
             keeper.keepBeforeChanging(address, manager, context);

@@ -268,8 +268,8 @@ public final class ServiceWarnings {
     public static final WarningType RELEASE_HELD = WarningType.notice(
             "release-held",
             "A rollback holds the stack",
-            "`skep rollback` has taken the stack or service back to its earlier release, and the topology still has the one that failed. An apply leaves it as it is.",
-            "Change its definition to release a fix, or run `skep rollback -lift` to release it as it is.");
+            "`skep rollback` has taken the stack or service back to its earlier release, and the topology still has the one that failed. Each value that was rolled back stays so until you change it, and every other edit applies.",
+            "Release new code, or run `skep rollback -lift` to release the topology as it is.");
 
     public static final WarningType OLDER_IMAGE_ON_VOLUME = WarningType.hazard(
             Risk.DATA,

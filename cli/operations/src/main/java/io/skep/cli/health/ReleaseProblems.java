@@ -96,7 +96,7 @@ record ReleaseProblems(HealthInputs inputs) {
                 "release",
                 subjectOf(subject),
                 "The " + subject + " is rolled back",
-                "an apply leaves it so until its definition changes",
+                "an apply leaves it so until you release new code",
                 Problem.manual("Release a fix. To try the rolled-back release again, run `skep rollback -lift "
                         + subject.name() + "` and apply."));
     }

@@ -157,7 +157,9 @@ final class ChangePlanner {
                 : planDesired(address, spec, resource);
         if (change instanceof Change.Replace replace) {
             Change.Replace renewed = IgnoreChanges.withPresentSecrets(inputs, replace, resolved);
-            specs.put(address, renewed.after());
+            specs.put(
+                    address,
+                    renewed.after().with(ResourceState.OUTSIDE_VALUES, spec.get(ResourceState.OUTSIDE_VALUES)));
             change = renewed;
         }
         changes.put(address, new DeployedValues(resource.spec(), inputs.storedSpec(address)).hideBefore(change));

@@ -81,7 +81,7 @@ public record KeptVolumes(SortedMap<String, String> byPath) {
     }
 
     /** Returns whether two specs have different kept volumes, and otherwise the same mounts. */
-    public static boolean areAllThatDiffers(Entries first, Entries second) {
+    private static boolean areAllThatDiffers(Entries first, Entries second) {
         KeptVolumes ofFirst = in(first);
         KeptVolumes ofSecond = in(second);
         TreeSet<String> paths = new TreeSet<>(ofFirst.byPath.keySet());

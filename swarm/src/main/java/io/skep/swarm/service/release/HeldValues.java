@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param rollback the number of the rollback that the note follows from
  * @param values the values that stay rolled back, apart from the image
  * @param image the image of the rolled-back release, if that release has changed the service
- * @param waits whether the plan leaves the service as it is, because a change would run a job with the rolled-back code
+ * @param waits whether the plan leaves the service as it is, because a change would run the rolled-back code
  * @param builds the addresses of the images that need no build, because they have the rolled-back code
  */
 public record HeldValues(long rollback, List<Held> values, Optional<Image> image, boolean waits, List<String> builds) {

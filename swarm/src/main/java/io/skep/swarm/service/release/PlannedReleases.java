@@ -129,7 +129,14 @@ public final class PlannedReleases {
     }
 
     private boolean holdLasts() {
-        return state.isHeld() && services.stream().anyMatch(context::isHeld);
+        List<Entries> declared = services.stream()
+                .flatMap(service -> context.declaredSpec(service).stream())
+                .toList();
+        // A destroy has no topology, and so no new code.
+        return state.isHeld()
+                && (declared.isEmpty()
+                        || declared.stream()
+                                .anyMatch(spec -> HeldValues.in(spec).isPresent()));
     }
 
     private boolean isRemoved(Address service) {

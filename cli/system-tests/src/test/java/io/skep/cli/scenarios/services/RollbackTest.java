@@ -128,10 +128,12 @@ class RollbackTest extends FleetFixture {
                 .contains("The rollback of stack shop has not finished", "rollback shop")
                 .containsPattern("shop_" + stuck + "[a-z_, ]* may still have the later release")
                 .doesNotContain("is rolled back");
-        assertThat(apply()).contains("The rollback of stack shop has not finished");
+        assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
+        assertThat(status()).contains("The rollback of stack shop has not finished");
 
         swarm().has(stuck + ":1");
-        rollBack();
+        // Either command finishes it.
+        assertThat(stuck.equals("web") ? rollBack() : apply()).contains(stuck + ":1");
 
         assertThat(images("web", "worker")).containsExactly("web:1", "worker:1");
         assertThat(status()).contains("The stack shop is rolled back").doesNotContain("not finished");
@@ -146,7 +148,8 @@ class RollbackTest extends FleetFixture {
         editCompose("image: worker:2", "image: worker:2\n    deploy: { replicas: 3 }");
         editCompose("db:1", "db:2");
         editCompose("services:", "services:\n  admin:\n    image: admin:1");
-        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).contains("release-held", "docker service scale");
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).contains("shop_worker keeps its earlier image");
+        assertThat(service("worker").replicas()).contains(3L);
         assertThat(images("worker", "db", "admin")).containsExactly("worker:1", "db:2", "admin:1");
         assertThat(apply()).contains("release-held", "No changes");
 
