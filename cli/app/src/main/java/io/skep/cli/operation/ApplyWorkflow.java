@@ -211,7 +211,7 @@ public final class ApplyWorkflow {
         List<String> resume =
                 new ArrayList<>(runPreflight ? List.of(operation) : List.of(operation, "-skip-preflight"));
         resume.addAll(session.options().toResume(plan, result));
-        return reportIncomplete(plan, result, elapsed, new NextStep.RunSkep(resume));
+        return reportIncomplete(plan, resolver, result, elapsed, new NextStep.RunSkep(resume));
     }
 
     private static boolean createsHost(Plan plan) {
@@ -260,21 +260,34 @@ public final class ApplyWorkflow {
             result.failed().forEach(failure -> session.skep().advice().add(failure.nextSteps()));
             return Optional.of(ExitCode.REFUSED);
         }
-        return Optional.of(reportIncomplete(plan, result, elapsedSince(start), resume));
+        return Optional.of(reportIncomplete(plan, resolver, result, elapsedSince(start), resume));
     }
 
     /** Says how far a run got before it failed or was interrupted, and how to resume it. */
-    private ExitCode reportIncomplete(Plan plan, ApplyResult result, String elapsed, NextStep resume) {
+    private ExitCode reportIncomplete(
+            Plan plan, ValueResolver resolver, ApplyResult result, String elapsed, NextStep resume)
+            throws InterruptedException {
         session.reporter().diagnostics(CapacityErrors.of(plan, result), TopologySources.of(plan));
         session.reporter().hint(incompleteSummary(result, elapsed));
         reportFindings(plan, result);
         reportOmissions(plan);
-        List<HalfRelease> releases = plan.isCommand() ? List.of() : HalfRelease.leftBy(plan, result);
+        List<HalfRelease> releases = new ArrayList<>();
+        ExitCode exitCode = ExitCode.of(result);
+        for (HalfRelease half : plan.isCommand() ? List.<HalfRelease>of() : HalfRelease.leftBy(plan, result)) {
+            switch (new FailedReleases(session, plan, resolver).takeBack(half.state(), result)) {
+                case ROLLED_BACK -> {}
+                case UNTOUCHED -> releases.add(half);
+                case STUCK -> {
+                    releases.add(half);
+                    exitCode = exitCode == ExitCode.ROLLED_BACK ? ExitCode.PARTIAL : exitCode;
+                }
+            }
+        }
         releases.stream()
                 .filter(HalfRelease::isMixed)
                 .forEach(half -> session.reporter().hint(half.headline() + ": " + half.describe() + "."));
         adviseResuming(session, result, releases, resume);
-        return ExitCode.of(result);
+        return exitCode;
     }
 
     private String elapsedSince(Instant start) {

@@ -72,7 +72,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             notes.add("the swarm may keep the old value for a rollback, until the next release");
         }
         if (endsRollback(change)) {
-            notes.add("this ends the rollback that has held it back");
+            notes.add("this ends the rollback");
         }
         if (change.address().is(Kinds.NETWORK)) {
             SuccessorNames.fromStored(metadata.forecasts(), change.address())

@@ -73,7 +73,9 @@ class RollbackTest extends FleetFixture {
     @Test
     void a_half_release_is_named_and_one_command_takes_it_back() throws IOException {
         String secret = service("worker").template().contentIds().getFirst();
-        String half = "shop_worker has the new release; shop_web has the old one; the job shop_migrate has run";
+        String half =
+                "shop_worker has the new release; shop_web has not converged with the new one; the job shop_migrate has run";
+        editCompose("failure_action: rollback", "failure_action: pause");
 
         assertThat(releaseCrashingWeb()).contains("The release of stack shop is half done: " + half, "rollback shop");
         assertThat(status()).contains(half, "rollback shop");
