@@ -82,10 +82,10 @@ public final class TopologyWarnings {
             Risk.DATA,
             "workspace-file-missing",
             "Workspace's variable file is missing",
-            "The cluster was applied with its workspace's variable file, which is missing on this machine, as in a fresh"
+            "The cluster was applied with its workspace's variable file, which is missing or empty on this machine, as in a fresh"
                     + " clone. Its variables would get their defaults, or the values that all workspaces share.",
             "Copy the file from where the cluster was applied, or set its variables with `-var`, `-var-file` or"
-                    + " `SKEP_VAR_name`. To give its values up, leave an empty file.");
+                    + " `SKEP_VAR_name`. To give all its values up, accept the warning for one run.");
 
     public static final WarningType WORKSPACE_FILE_NEWLY_READ = WarningType.hazard(
             Risk.DATA,

@@ -109,7 +109,8 @@ public record LoadedTopology(
         if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
             TerraformVariableFiles.warnings(skep.directory(), inputs).forEach(problems::add);
         }
-        MiscasedFiles.ofVariables(LocalDirectory.list(skep.directory()), inputs).forEach(problems::add);
+        MiscasedFiles.ofVariables(LocalDirectory.list(skep.directory()), inputs, WorkspaceFiles.in(skep.environment()))
+                .forEach(problems::add);
         ValueResolver resolver = topology.map(
                         parsed -> resolver(skep, components, parsed.sources(), parsed.variables(), inputs))
                 .orElse((_, _) -> Optional.empty());

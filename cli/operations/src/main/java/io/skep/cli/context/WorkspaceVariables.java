@@ -112,13 +112,14 @@ public record WorkspaceVariables(SkepCommand skep, LoadedTopology loaded, List<V
     private Optional<Diagnostic> checkApplied(List<String> appliedNames) {
         List<String> lost =
                 appliedNames.stream().filter(name -> !isPassed(name)).toList();
-        return lost.isEmpty() || hasOwnFile()
+        // A pipeline that writes the file from an unset secret leaves an empty one.
+        return lost.isEmpty() || !namesFromOwnFile().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         TopologyWarnings.WORKSPACE_FILE_MISSING
                                 .of(
                                         "The cluster has " + Wording.list(lost, MAX_NAMES) + " from " + ownFileName()
-                                                + ", which is not on this machine. The plan uses shared values or defaults instead.")
+                                                + ", which is missing or empty here. The plan uses shared values or defaults instead.")
                                 .withHint(
                                         "Copy " + ownFileName()
                                                 + " from where the cluster was applied, or set the variables with -var or SKEP_VAR_name."));

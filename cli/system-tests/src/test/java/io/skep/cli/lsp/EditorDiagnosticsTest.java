@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.lsp.document.TextDocument;
+import io.skep.plans.core.workspace.Workspace;
 import io.skep.plans.provider.CachedProviders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -216,6 +217,19 @@ class EditorDiagnosticsTest {
                     assertThat(warning.getSeverity()).isEqualTo(DiagnosticSeverity.Warning);
                     assertThat(warning.getCode().getLeft()).isEqualTo("variable-not-set");
                 });
+    }
+
+    @Test
+    void the_selected_workspace_has_the_variables_of_its_own_file_only() throws IOException {
+        new Workspace("staging", main.resolveSibling(".skep")).select();
+        Files.writeString(main.resolveSibling("staging.skepvars"), "size = 1");
+        Files.writeString(main.resolveSibling("production.skepvars"), "zone = 1");
+
+        assertThat(editor.open(main, CLUSTER + "variable \"size\" {}\nvariable \"zone\" {}\n")
+                        .diagnostics(main))
+                .singleElement()
+                .asString()
+                .contains("variable-not-set", "zone");
     }
 
     @Test

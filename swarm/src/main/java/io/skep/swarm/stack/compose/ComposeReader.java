@@ -198,6 +198,10 @@ public final class ComposeReader {
             if (format != EnvFormat.INTERPOLATION && !parsed.variables().isEmpty()) {
                 uses.add(location, new VariableUses.FileRead(path));
             }
+            if (parsed.variables().isEmpty() && uses.workspaceFiles().contains(path)) {
+                // A pipeline that writes the file from an unset secret leaves an empty one.
+                uses.addMissingFile(path);
+            }
             namesInEnvFiles.addAll(parsed.variables().keySet());
             return Optional.of(parsed);
         } catch (NoSuchFileException missing) {

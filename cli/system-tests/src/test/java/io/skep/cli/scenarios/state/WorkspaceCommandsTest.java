@@ -88,6 +88,7 @@ class WorkspaceCommandsTest extends TwoWorkspacesFixture {
                 "ps",
                 "logs web",
                 "history",
+                "releases",
                 "volume list",
                 "restart -service=web -auto-approve",
                 "rollback shop -auto-approve",

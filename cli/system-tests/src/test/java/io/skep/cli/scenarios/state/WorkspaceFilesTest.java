@@ -33,6 +33,30 @@ class WorkspaceFilesTest extends TwoWorkspacesFixture {
     }
 
     @Test
+    void a_test_run_has_the_workspaces_variables() throws IOException {
+        write("site.skeptest.hcl", """
+                run "site" {
+                  command = plan
+                  assert {
+                    condition     = output.site == "staging.example"
+                    error_message = "Not staging's site."
+                  }
+                }
+                """);
+
+        succeed("test", STAGING);
+        assertThat(output(1, "test", PRODUCTION)).contains("Not staging's site.");
+    }
+
+    @Test
+    void a_file_whose_name_has_other_capitals_is_named() throws IOException {
+        delete("staging.skepvars");
+        write("Staging.skepvars", "zone = \"s\"");
+
+        assertThat(output(0, "validate", STAGING)).contains("Rename it to staging.skepvars.");
+    }
+
+    @Test
     void a_service_that_lists_the_shared_env_file_gets_the_workspaces_values() throws IOException {
         write("compose.yaml", "services: { web: { image: 'web:1', env_file: .env } }");
         succeed("apply", "-auto-approve", STAGING);
@@ -72,6 +96,10 @@ class WorkspaceFilesTest extends TwoWorkspacesFixture {
         ExpectedWarnings.assertRaised(TopologyWarnings.WORKSPACE_FILE_MISSING, refusal);
         assertThat(refusal).contains("deployed-value-lost");
 
+        write("production.skepvars", "\n");
+        write(".env.production", "\n");
+        assertThat(output(8, "plan", PRODUCTION)).contains("workspace-file-missing", "deployed-value-lost");
+
         skep = skep.with(Map.of("DB", "canary-production"));
         replace("compose.yaml", "web:1", "web:2");
         succeed("apply", "-auto-approve", PRODUCTION, "-var=site=shop.example", "-var=zone=p");
@@ -88,7 +116,7 @@ class WorkspaceFilesTest extends TwoWorkspacesFixture {
         succeed("plan", "-out=next.plan", STAGING);
         succeed("apply", "next.plan", STAGING);
         write("staging.skepvars", "zone = \"s\"\n");
-        write(".env.staging", "");
+        write(".env.staging", "MAIL=own\n");
         succeed("apply", "-auto-approve", STAGING);
 
         assertThat(deployedVariables()).contains("SITE=none", "DB=canary-shared");

@@ -3,6 +3,7 @@ package io.skep.plans.core.config.files;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.text.SourceRange;
+import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.TopologyWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class MiscasedFiles {
     }
 
     /** Returns a warning for each of the files that would be loaded as variables, unless {@code -var-file} names it. */
-    public static List<Diagnostic> ofVariables(List<Path> files, List<VariableInput> inputs) {
+    public static List<Diagnostic> ofVariables(List<Path> files, List<VariableInput> inputs, WorkspaceFiles workspace) {
         List<Path> notPassed = files.stream()
                 .filter(file -> inputs.stream()
                         .noneMatch(input -> input instanceof VariableInput.VarFile(Path passed)
@@ -38,7 +39,8 @@ public final class MiscasedFiles {
         return warnings(
                 notPassed,
                 "",
-                file -> !TopologyFiles.selectVariableFiles(List.of(file)).isEmpty());
+                file -> !TopologyFiles.selectVariableFiles(List.of(file)).isEmpty()
+                        || workspace.isVariableFile(String.valueOf(file.getFileName())));
     }
 
     private static List<Diagnostic> warnings(List<Path> files, String prefix, Predicate<Path> isRead) {
