@@ -73,13 +73,15 @@ public final class RollbackOperation {
     private final EngineReader manager;
     private final ReleaseState state;
     private final Release target;
+    private final List<KeptRelease> copies;
     private final Map<Member, ServiceRollback> services = new LinkedHashMap<>();
     private final SortedMap<String, Staying> staying = new TreeMap<>();
     private final SortedMap<String, DatabaseRollback> databases = new TreeMap<>();
     private final SortedMap<String, SortedSet<String>> portsToFree = new TreeMap<>();
     private final SortedMap<String, String> obstacles = new TreeMap<>();
 
-    private RollbackOperation(ReadContext context, EngineReader manager, ReleaseState state, Release target) {
+    private RollbackOperation(ReadContext context, EngineReader manager, ReleaseState state, Release target) throws RemoteException, InterruptedException {
+        this.copies = KeptRelease.list(manager, context.ownership());
         this.context = context;
         this.manager = manager;
         this.state = state;
@@ -141,6 +143,16 @@ public final class RollbackOperation {
         return state.record().unfinished().filter(Transition::hasBegun).isEmpty();
     }
 
+    /** A release that has ended before it kept the live one, as when an image could not be had, has changed no service. */
+    private boolean mustKeepLive() {
+        long live = state.record().live();
+        return target.number() != live && (isWhole() || (state.reached().isEmpty() && copyOf(live).isEmpty()));
+    }
+
+    private Optional<KeptRelease> copyOf(long number) {
+        return KeptRelease.find(copies, state.subject().toString(), number);
+    }
+
     private boolean runsTargetWhole() {
         return isWhole() && target.number() == state.record().live();
     }
@@ -181,10 +193,8 @@ public final class RollbackOperation {
         check(running, new RollbackObstacles(context, manager, secrets));
     }
 
-    private SortedMap<String, SwarmService> keptServices(Map<String, SwarmService> running)
-            throws RemoteException, InterruptedException {
-        Optional<KeptRelease> kept = KeptRelease.find(
-                KeptRelease.list(manager, context.ownership()), state.subject().toString(), target.number());
+    private SortedMap<String, SwarmService> keptServices(Map<String, SwarmService> running) throws RemoteException {
+        Optional<KeptRelease> kept = copyOf(target.number());
         if (kept.isPresent()) {
             return RestoredSpecs.byName(kept);
         } else if (target.number() == state.record().live() && state.reached().isEmpty()) {
@@ -314,7 +324,7 @@ public final class RollbackOperation {
         sequences.add(List.of(new BeginRollback(
                 state.services().getFirst().address(),
                 state.subject().toString(),
-                isWhole() && !runsTargetWhole() ? state.record().live() : 0,
+                mustKeepLive() ? state.record().live() : 0,
                 holds() ? record : record.withHold(Optional.empty()))));
         for (Map.Entry<Member, ServiceRollback> service : services.entrySet()) {
             List<Step> steps =

@@ -132,6 +132,23 @@ class KeptReleasesTest extends FleetFixture {
     }
 
     @Test
+    void the_live_release_is_kept_although_its_successor_got_no_image() throws IOException {
+        List.of("web:1", "web:2", "web:3").forEach(world.registry()::push);
+        release(Map.of("web", "web:1"));
+        release(Map.of("web", "web:2"));
+        writeServices(Map.of("web", "web:3"));
+        succeed("plan", "-out=next.plan");
+        world.registry().removeImage("web:3");
+        assertThat(skep.run("apply", "next.plan").exit()).isNotZero();
+        assertThat(releases()).startsWith("3 unfinished", "2 live " + service("web").image());
+
+        rollBack("-to=1");
+        rollBack("-to=2");
+
+        assertThat(service("web").image()).startsWith("web:2");
+    }
+
+    @Test
     void adding_or_removing_a_service_is_a_release() throws IOException {
         release(Map.of("web", "web:1"));
         release(Map.of("web", "web:1", "admin", "admin:1"));
@@ -209,7 +226,7 @@ class KeptReleasesTest extends FleetFixture {
         assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve"))
                 .contains("shop_web cannot be rolled back");
 
-        assertThat(service("worker").image()).isEqualTo("worker:2");
+        assertThat(service("worker").image()).startsWith("worker:2");
     }
 
     @Test
