@@ -45,6 +45,7 @@ final class RecordRelease {
             "run -json -service=web -- no-such-program # exit 127",
             "restart -json -auto-approve -service=web",
             "apply -json -auto-approve -var=tag=1.28",
+            "releases -json",
             "rollback -json -auto-approve web",
             "rollback -json -auto-approve -lift web",
             "volume backup -json db",

@@ -4,12 +4,18 @@ import static io.skep.cli.compatibility.RollbackFixtures.FIRST_IMAGE;
 import static io.skep.cli.compatibility.RollbackFixtures.SECOND_IMAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import java.util.List;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The release that a swarm keeps, and the hold of a rollback in the state, are still usable. */
+@Tag("long")
 class StoredRollbackTest {
     @TempDir
     private Path target;
@@ -36,6 +42,72 @@ class StoredRollbackTest {
         project.run("rollback", "-auto-approve", "-lift", "shop");
         project.run("apply", "-auto-approve");
         assertThat(runningImage(project)).startsWith(SECOND_IMAGE);
+    }
+
+    @Test
+    void a_plan_that_0_7_0_saved_is_a_release_and_can_be_rolled_back() throws Exception {
+        Project project = extract("marked-releases", "saved-plan");
+        assertThat(releases(project)).containsExactly("2 live", "1 kept");
+
+        project.run("apply", "next.plan");
+        assertThat(releases(project)).containsExactly("3 live", "2 kept");
+        project.run("rollback", "-auto-approve", "shop");
+
+        assertThat(runningImages(project)).containsExactly("web:2", "worker:2");
+    }
+
+    @Test
+    void a_release_in_which_0_7_0_was_killed_goes_on_and_keeps_the_one_before() throws Exception {
+        Project project = extract("marked-releases", "killed-release");
+        assertThat(releases(project)).containsExactly("3 unfinished", "2 live");
+
+        project.run("apply", "-auto-approve");
+        assertThat(releases(project)).containsExactly("3 live", "2 kept");
+        project.run("rollback", "-auto-approve", "shop");
+
+        assertThat(runningImages(project)).containsExactly("web:2", "worker:2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rollback shop", "apply"})
+    void a_rollback_in_which_0_7_0_was_killed_is_finished(String command) throws Exception {
+        Project project = extract("marked-releases", "killed-rollback");
+        assertThat(project.execute("status").out()).contains("The rollback of stack shop has not finished");
+
+        project.run((command + " -auto-approve").split(" "));
+
+        assertThat(runningImages(project)).containsExactly("web:1", "worker:1");
+        assertThat(project.execute("status").out()).contains("is rolled back").doesNotContain("not finished");
+    }
+
+    @Test
+    void a_state_of_format_3_has_its_releases_and_its_hold() throws Exception {
+        Project project = extract("state-3", "held");
+        assertThat(releases(project)).containsExactly("3 kept", "2 live", "1 kept");
+        project.run("apply", "-auto-approve");
+        assertThat(runningImages(project)).containsExactly("web:2", "worker:2");
+
+        project.run("rollback", "-auto-approve", "-to=1", "shop");
+
+        assertThat(runningImages(project)).containsExactly("web:1", "worker:1");
+    }
+
+    /** These projects were written in real time, so the clock starts after that. */
+    private Project extract(String archive, String name) throws Exception {
+        Path directory = Tar.extract(Path.of("src/test/resources/formats", archive + ".tar.gz"), name, target);
+        return new Project(directory, Files.getLastModifiedTime(directory).toInstant().plusSeconds(3600));
+    }
+
+    private static List<String> releases(Project project) {
+        return project.json("releases", "-json")
+                .at("/stacks/0/releases")
+                .valueStream()
+                .map(release -> release.path("number").asInt() + " " + release.path("state").asString())
+                .toList();
+    }
+
+    private static List<String> runningImages(Project project) {
+        return project.json("ps", "-json").path("tasks").valueStream().map(task -> task.path("image").asString()).sorted().toList();
     }
 
     private static String runningImage(Project project) {
