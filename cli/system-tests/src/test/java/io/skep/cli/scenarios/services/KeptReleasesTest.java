@@ -149,6 +149,25 @@ class KeptReleasesTest extends FleetFixture {
     }
 
     @Test
+    void a_database_and_its_clients_keep_a_password_that_changed_several_releases_ago() throws IOException {
+        for (int version = 1; version <= 4; version++) {
+            write("compose.yaml", """
+                    services:
+                      web: { image: "web:%1$d", environment: { DATABASE_URL: "postgres://shop:%2$s@db" } }
+                      db: { image: "db:1", environment: { POSTGRES_PASSWORD: %2$s }, volumes: ["data:/var/lib/postgresql/data"] }
+                    volumes:
+                      data: {}
+                    """.formatted(version, version == 1 ? "first-password" : "second-password"));
+            succeed("apply", "-auto-approve", "-accept=first-start-variable-changed");
+        }
+
+        assertThat(rollBack("-to=1")).contains("shop_db stays as it is");
+
+        assertThat(service("web").image()).isEqualTo("web:1");
+        assertThat(service("web").template().env()).containsExactly("DATABASE_URL=postgres://shop:second-password@db");
+    }
+
+    @Test
     void adding_or_removing_a_service_is_a_release() throws IOException {
         release(Map.of("web", "web:1"));
         release(Map.of("web", "web:1", "admin", "admin:1"));
