@@ -9,6 +9,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.release.ReleaseRecord;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.SourcePosition;
@@ -39,7 +40,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(89);
+        assertThat(names).doesNotHaveDuplicates().hasSize(94);
     }
 
     @Test
@@ -51,7 +52,13 @@ class SwarmTypesTest {
                     // A component with keys is left out of what is stored.
                     if (!component.getAccessor().isAnnotationPresent(JsonIgnore.class)) {
                         assertThat(component.getType())
-                                .isIn(Address.class, Entries.class, String.class, long.class, boolean.class);
+                                .isIn(
+                                        Address.class,
+                                        Entries.class,
+                                        String.class,
+                                        long.class,
+                                        boolean.class,
+                                        ReleaseRecord.class);
                     }
                 }
             }

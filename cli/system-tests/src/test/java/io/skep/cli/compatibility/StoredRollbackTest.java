@@ -4,15 +4,15 @@ import static io.skep.cli.compatibility.RollbackFixtures.FIRST_IMAGE;
 import static io.skep.cli.compatibility.RollbackFixtures.SECOND_IMAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
 import java.nio.file.Files;
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The release that a swarm keeps, and the hold of a rollback in the state, are still usable. */
 @Tag("long")
@@ -95,19 +95,26 @@ class StoredRollbackTest {
     /** These projects were written in real time, so the clock starts after that. */
     private Project extract(String archive, String name) throws Exception {
         Path directory = Tar.extract(Path.of("src/test/resources/formats", archive + ".tar.gz"), name, target);
-        return new Project(directory, Files.getLastModifiedTime(directory).toInstant().plusSeconds(3600));
+        return new Project(
+                directory, Files.getLastModifiedTime(directory).toInstant().plusSeconds(3600));
     }
 
     private static List<String> releases(Project project) {
         return project.json("releases", "-json")
                 .at("/stacks/0/releases")
                 .valueStream()
-                .map(release -> release.path("number").asInt() + " " + release.path("state").asString())
+                .map(release -> release.path("number").asInt() + " "
+                        + release.path("state").asString())
                 .toList();
     }
 
     private static List<String> runningImages(Project project) {
-        return project.json("ps", "-json").path("tasks").valueStream().map(task -> task.path("image").asString()).sorted().toList();
+        return project.json("ps", "-json")
+                .path("tasks")
+                .valueStream()
+                .map(task -> task.path("image").asString())
+                .sorted()
+                .toList();
     }
 
     private static String runningImage(Project project) {

@@ -17,13 +17,14 @@ import java.util.List;
  * Takes the ports from a service that another one had in the release that a rollback restores. Swarm refuses an update with a port
  * that is taken, so two services cannot swap ports in two updates.
  *
- * @param ports such as {@code 80/tcp}
+ * @param ports such as {@code 80/tcp, 443/tcp}
  */
-public record FreePorts(Address address, List<String> ports) implements ObjectStep {
+public record FreePorts(Address address, String ports) implements ObjectStep {
+    static final String SEPARATOR = ", ";
 
     @Override
     public String title() {
-        return "Take " + String.join(", ", ports) + " from service " + dockerName();
+        return "Take " + ports + " from service " + dockerName();
     }
 
     @Override
@@ -36,7 +37,7 @@ public record FreePorts(Address address, List<String> ports) implements ObjectSt
         Managers.execute(
                 context,
                 manager -> new WriterUpdate(context, manager, SwarmService.require(manager, dockerName()))
-                        .send(spec -> RollbackPorts.remove(spec, ports)));
+                        .send(spec -> RollbackPorts.remove(spec, List.of(ports.split(SEPARATOR)))));
         return Entries.NONE;
     }
 }

@@ -80,7 +80,8 @@ public final class RollbackOperation {
     private final SortedMap<String, SortedSet<String>> portsToFree = new TreeMap<>();
     private final SortedMap<String, String> obstacles = new TreeMap<>();
 
-    private RollbackOperation(ReadContext context, EngineReader manager, ReleaseState state, Release target) throws RemoteException, InterruptedException {
+    private RollbackOperation(ReadContext context, EngineReader manager, ReleaseState state, Release target)
+            throws RemoteException, InterruptedException {
         this.copies = KeptRelease.list(manager, context.ownership());
         this.context = context;
         this.manager = manager;
@@ -146,7 +147,8 @@ public final class RollbackOperation {
     /** A release that has ended before it kept the live one, as when an image could not be had, has changed no service. */
     private boolean mustKeepLive() {
         long live = state.record().live();
-        return target.number() != live && (isWhole() || (state.reached().isEmpty() && copyOf(live).isEmpty()));
+        return target.number() != live
+                && (isWhole() || (state.reached().isEmpty() && copyOf(live).isEmpty()));
     }
 
     private Optional<KeptRelease> copyOf(long number) {
@@ -178,13 +180,17 @@ public final class RollbackOperation {
                 staying.put(member.name(), runsOnce ? Staying.MIGRATION : Staying.NEW);
             } else if (now == null) {
                 obstacles.put(member.name(), "it no longer exists");
-            } else if (!keepsEdits || excludedBefore.contains(member.address())) {
+            } else {
                 ServiceRollback rollback = new Departures(
                                 RetainedValues.NONE, todays.of(earlier, now, !getsTodaysSecrets()), List.of())
                         .applyTo(now, Optional.of(earlier));
                 add(member, rollback).ifPresent(settings -> keptSettings.put(rollback, settings));
             }
         }
+        services.entrySet()
+                .removeIf(service -> keepsEdits
+                        && service.getValue().changesSpec()
+                        && !excludedBefore.contains(service.getKey().address()));
         kept.keySet().stream()
                 .filter(name -> !excluded.contains(name) && !keepsEdits)
                 .forEach(name -> obstacles.put(name, "it has been removed"));
@@ -351,7 +357,7 @@ public final class RollbackOperation {
             steps.add(new AwaitScheduledRun(member.address(), spec));
         }
         if (portsToFree.containsKey(member.name())) {
-            steps.add(new FreePorts(member.address(), portsOf(member)));
+            steps.add(new FreePorts(member.address(), String.join(FreePorts.SEPARATOR, portsOf(member))));
         }
         steps.add(new RollBackService(
                 member.address(),

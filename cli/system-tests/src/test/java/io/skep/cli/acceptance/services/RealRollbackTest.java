@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -141,12 +143,23 @@ class RealRollbackTest {
 
     @Test
     @Order(1)
-    void a_release_whose_web_service_crashes_is_named_and_taken_back_without_the_registry() throws Exception {
+    void a_release_whose_web_service_crashes_goes_back_as_a_whole_and_is_not_kept() throws Exception {
         push(CRASHING);
-        assertThat(unwrap(skep.run("apply", "-auto-approve").text()))
-                .contains(
-                        "shop_report, shop_worker have the new release; shop_web has the old one; the job shop_migrate has run");
-        assertThat(inWorker()).containsExactly("2 token-2");
+
+        assertThat(unwrap(skep.run("apply", "-auto-approve").text())).contains("Rolled back stack shop to release 1");
+
+        assertThat(inWorker()).containsExactly("1 token-1");
+        assertThat(unwrap(skep.succeed("releases"))).contains("1 live").doesNotContain("2 kept");
+        assertThat(on("a", "docker service logs --raw shop_migrate")).containsOnlyOnce("migrated to 1");
+    }
+
+    @Test
+    @Order(2)
+    void a_release_that_serves_goes_back_without_the_registry_and_a_plain_apply_keeps_it_so() throws Exception {
+        push("3");
+        skep.succeed("apply", "-auto-approve");
+        Await.that("the client gets the new release")
+                .until(RealRollbackTest::allReplies, replies -> replies.contains("3"));
 
         LAB.docker("kill", "back-registry");
         Files.delete(example.directory().resolve("token.txt"));
@@ -155,34 +168,63 @@ class RealRollbackTest {
 
         assertThat(inWorker()).containsExactly("1 token-1");
         assertThat(imageOf("report")).isEqualTo(imageOf("worker")).isEqualTo(imageOf("web"));
-        assertThat(on("a", "docker service logs --raw shop_migrate")).containsOnlyOnce("migrated to 1");
-    }
-
-    @Test
-    @Order(2)
-    void a_plain_apply_keeps_it_so_and_the_fixed_release_goes_out() throws Exception {
-        Files.writeString(example.directory().resolve("token.txt"), "token-" + CRASHING);
+        Files.writeString(example.directory().resolve("token.txt"), "token-3");
         assertThat(skep.succeed("apply", "-auto-approve")).contains("release-held");
         assertThat(inWorker()).containsExactly("1 token-1");
-
-        push("3");
-        skep.succeed("apply", "-auto-approve");
-
-        assertThat(inWorker()).containsExactly("3 token-3");
-        skep.succeed("plan", "-detailed-exitcode");
     }
 
     @Test
     @Order(3)
-    void a_release_that_serves_goes_back_too_and_no_request_was_lost() throws Exception {
-        Await.that("the client gets the fixed release")
-                .until(RealRollbackTest::allReplies, replies -> replies.contains("3"));
+    void an_earlier_release_comes_back_with_todays_secret_and_no_request_was_lost() throws Exception {
+        push("4");
+        skep.succeed("apply", "-auto-approve");
+        assertThat(inWorker()).containsExactly("4 token-4");
+        skep.succeed("plan", "-detailed-exitcode");
 
-        skep.succeed("rollback", "shop", "-auto-approve");
+        assertThat(unwrap(skep.succeed("rollback", "shop", "-to=3", "-auto-approve")))
+                .contains("gets today's secrets");
 
-        assertThat(inWorker()).containsExactly("1 token-1");
+        assertThat(inWorker()).containsExactly("3 token-4");
         List<String> replies = on("a", "docker service logs --raw --since " + loadedSince + " shop_client");
-        assertThat(replies).containsOnly("1", "3").endsWith("1");
+        assertThat(replies).containsOnly("1", "3", "4");
+    }
+
+    /** The managers judge ports and the size of a config, so these services need no task. */
+    @Test
+    @Order(4)
+    void a_stack_that_is_larger_than_a_config_swaps_its_ports_back() throws Exception {
+        example.append("stack \"idle\" { compose = \"idle.yaml\" }\n");
+        releaseIdle(List.of(8080, 8081));
+        releaseIdle(List.of(8082, 8080));
+        releaseIdle(List.of(8081, 8080));
+        assertThat(on("a", "docker config ls --quiet --filter name=skep-release-idle-1-"))
+                .hasSize(2);
+
+        skep.succeed("rollback", "idle", "-to=1", "-auto-approve");
+
+        assertThat(
+                        on(
+                                "a",
+                                "docker service inspect --format '{{range .Spec.EndpointSpec.Ports}}{{.PublishedPort}}{{end}}' idle_app0 idle_app1"))
+                .containsExactly("8080", "8081");
+    }
+
+    private static void releaseIdle(List<Integer> ports) throws IOException, InterruptedException {
+        StringBuilder compose = new StringBuilder("services:\n");
+        Random random = new Random(1);
+        for (int index = 0; index < 8; index++) {
+            byte[] noise = new byte[70_000];
+            random.nextBytes(noise);
+            compose.append(
+                    "  app%d: { image: '%s:1', deploy: { replicas: 0 }, ports: [%s], environment: { RULES: '%s' } }\n"
+                            .formatted(
+                                    index,
+                                    IMAGE,
+                                    index < ports.size() ? "'" + ports.get(index) + ":80'" : "",
+                                    Base64.getEncoder().encodeToString(noise)));
+        }
+        Files.writeString(example.directory().resolve("idle.yaml"), compose);
+        skep.succeed("apply", "-auto-approve", "-target=stack.idle");
     }
 
     /** Moves the tag to a new image, and rotates the secret with it. */

@@ -8,10 +8,10 @@ import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.PortConfig;
 import io.skep.swarm.engineapi.document.SwarmService;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +51,18 @@ class KeptReleasesTest extends FleetFixture {
             releaseWithFiles(version);
             contents.add(service("web").template().contentIds());
         }
-        assertThat(releases()).containsExactly("6 live web:6", "5 kept web:5", "4 kept web:4", "3 kept web:3", "2 kept web:2");
+        assertThat(releases())
+                .containsExactly("6 live web:6", "5 kept web:5", "4 kept web:4", "3 kept web:3", "2 kept web:2");
         assertThat(swarm().objects("secrets")).hasSize(2);
-        assertThat(unwrappedOutput(1, "rollback", "shop", "-to=1")).contains("-to=1 names no kept release", "releases shop");
+        assertThat(unwrappedOutput(1, "rollback", "shop", "-to=1"))
+                .contains("-to=1 names no kept release", "releases shop");
         Files.delete(directory.resolve("token.txt"));
 
         assertThat(rollBack("-to=3"))
-                .contains("from release 6 back to release 3", "This also takes back release 5, release 4.", "Release 3 gets today's secrets");
+                .contains(
+                        "from release 6 back to release 3",
+                        "This also takes back release 5, release 4.",
+                        "Release 3 gets today's secrets");
         assertThat(service("web").image()).isEqualTo("web:3");
         assertThat(service("web").template().contentIds())
                 .containsExactly(contents.get(5).getFirst(), contents.get(2).getLast());
@@ -86,7 +91,8 @@ class KeptReleasesTest extends FleetFixture {
 
         rollBack();
 
-        assertThat(releases()).containsExactly("6 kept web:6", "5 kept web:5", "4 kept web:4", "3 kept web:3", "1 live web:1");
+        assertThat(releases())
+                .containsExactly("6 kept web:6", "5 kept web:5", "4 kept web:4", "3 kept web:3", "1 live web:1");
     }
 
     @Test
@@ -140,7 +146,8 @@ class KeptReleasesTest extends FleetFixture {
         succeed("plan", "-out=next.plan");
         world.registry().removeImage("web:3");
         assertThat(skep.run("apply", "next.plan").exit()).isNotZero();
-        assertThat(releases()).startsWith("3 unfinished", "2 live " + service("web").image());
+        assertThat(releases())
+                .startsWith("3 unfinished", "2 live " + service("web").image());
 
         rollBack("-to=1");
         rollBack("-to=2");
@@ -225,7 +232,9 @@ class KeptReleasesTest extends FleetFixture {
     void a_port_that_a_service_outside_the_stack_has_taken_refuses_the_rollback() throws IOException {
         release(Map.of("web", published("web:1", 8080), "worker", "worker:1"));
         release(Map.of("web", "web:2", "worker", "worker:2"));
-        write("other.hcl", "service \"other\" {\n image = \"other:1\"\n port {\n target = 80\n published = 8080\n }\n}\n");
+        write(
+                "other.hcl",
+                "service \"other\" {\n image = \"other:1\"\n port {\n target = 80\n published = 8080\n }\n}\n");
         apply();
 
         assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve"))
@@ -251,11 +260,14 @@ class KeptReleasesTest extends FleetFixture {
     @Test
     void a_stack_that_is_too_large_for_one_config_is_kept_in_several() throws IOException {
         Random random = new Random(1);
-        Map<String, String> services = IntStream.range(0, 12).boxed().collect(Collectors.toMap(index -> "app" + index, _ -> {
-            byte[] noise = new byte[60_000];
-            random.nextBytes(noise);
-            return "app:1\n    environment: { RULES: \"" + Base64.getEncoder().encodeToString(noise) + "\" }";
-        }));
+        Map<String, String> services = IntStream.range(0, 12)
+                .boxed()
+                .collect(Collectors.toMap(index -> "app" + index, _ -> {
+                    byte[] noise = new byte[60_000];
+                    random.nextBytes(noise);
+                    return "app:1\n    environment: { RULES: \""
+                            + Base64.getEncoder().encodeToString(noise) + "\" }";
+                }));
         release(services);
         List<String> variables = service("app7").template().env();
         services.replaceAll((_, _) -> "app:2");
@@ -280,7 +292,8 @@ class KeptReleasesTest extends FleetFixture {
                 .orElseThrow();
         swarm().removeByHand("configs", second.path("ID").asString());
 
-        assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve")).contains("does not keep release 2");
+        assertThat(unwrappedOutput(REFUSED, "rollback", "shop", "-auto-approve"))
+                .contains("does not keep release 2");
         assertThat(releases()).containsExactly("3 live web:3", "2 lost", "1 kept web:1");
     }
 
@@ -327,10 +340,12 @@ class KeptReleasesTest extends FleetFixture {
     }
 
     private void writeServices(Map<String, String> images) throws IOException {
-        write("compose.yaml", images.entrySet().stream()
-                .map(service -> "  " + service.getKey() + ":\n    image: " + service.getValue() + "\n")
-                .sorted()
-                .collect(Collectors.joining("", "services:\n", "")));
+        write(
+                "compose.yaml",
+                images.entrySet().stream()
+                        .map(service -> "  " + service.getKey() + ":\n    image: " + service.getValue() + "\n")
+                        .sorted()
+                        .collect(Collectors.joining("", "services:\n", "")));
     }
 
     private void release(Map<String, String> images) throws IOException {
@@ -343,12 +358,16 @@ class KeptReleasesTest extends FleetFixture {
     }
 
     private String rollBack(String... options) {
-        return unwrappedOutput(0, Stream.concat(Stream.of("rollback", "shop", "-auto-approve"), Stream.of(options)).toArray(String[]::new));
+        return unwrappedOutput(
+                0,
+                Stream.concat(Stream.of("rollback", "shop", "-auto-approve"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     /** Returns the number, the state and the images of each release. */
     private List<String> releases() {
-        JsonNode document = EngineJson.parse(succeed("releases", "shop", "-json").lines().toList().getLast());
+        JsonNode document = EngineJson.parse(
+                succeed("releases", "shop", "-json").lines().toList().getLast());
         return document.at("/stacks/0/releases")
                 .valueStream()
                 .map(release -> Stream.concat(
@@ -378,7 +397,8 @@ class KeptReleasesTest extends FleetFixture {
     }
 
     private String git(String... arguments) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+        Process git = new ProcessBuilder(
+                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
