@@ -274,6 +274,79 @@ class HeldValuesTest extends HoldFixture {
         assertHoldHasEnded();
     }
 
+    @Test
+    void a_volume_and_a_network_that_the_release_has_added_stay_away() throws IOException {
+        editCompose("image: cache:1", "image: cache:2\n    volumes: [\"data:/data\"]\n    networks: [default, back]");
+        editCompose("\nsecrets:", "\nvolumes:\n  data: {}\nnetworks:\n  back: {}\nsecrets:");
+        releaseAndRollBack();
+
+        editCompose("image: cache:2", "image: cache:2\n    environment: { SIZE: large }");
+        apply();
+
+        assertThat(env("cache")).containsExactly("SIZE=large");
+        assertThat(service("cache").template().networkIds()).hasSize(1);
+        assertThat(service("cache").spec().toString()).doesNotContain("/data");
+        assertHoldLasts();
+    }
+
+    @Test
+    void the_hold_outlasts_partial_plans_and_an_edit_that_fails() throws IOException {
+        releaseAndRollBack();
+
+        editCompose("cache:1", "cache:2");
+        editCompose("replicas: 2", "replicas: 3");
+        succeed("apply", "-auto-approve", "-target=service.shop_cache");
+        succeed("destroy", "-auto-approve", "-target=service.shop_cache");
+        apply();
+        swarm().crashes("cache:3", "no memory");
+        editCompose("cache:2", "cache:3");
+        assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
+        editCompose("cache:3", "cache:2");
+        apply();
+
+        assertThat(images("web", "cache")).containsExactly("web:1", "cache:2");
+        assertThat(service("web").replicas()).contains(3L);
+        assertHoldLasts();
+    }
+
+    @Test
+    void only_a_tag_that_moves_again_is_new_code() throws IOException {
+        editCompose("image: cache:1", "image: cache:main\n    pull_policy: always");
+        String good = world.registry().push("cache:main");
+        apply();
+        world.registry().push("cache:main");
+        releaseAndRollBack();
+
+        editCompose("pull_policy: always", "pull_policy: always\n    environment: { SIZE: large }");
+        apply();
+        world.registry().takeDown();
+        apply();
+        world.registry().bringBack();
+        assertThat(images("cache")).containsExactly("cache:main@" + good);
+        assertThat(env("cache")).containsExactly("SIZE=large");
+        assertHoldLasts();
+
+        String fixed = world.registry().push("cache:main");
+        apply();
+        assertThat(images("cache")).containsExactly("cache:main@" + fixed);
+    }
+
+    @Test
+    void the_release_before_a_failed_one_is_held_if_the_topology_has_returned_to_it() throws IOException {
+        apply();
+        swarm().crashes("web:3", "KeyError");
+        editCompose("  web:\n    image: web:2", "  web:\n    image: web:3");
+        assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
+        editCompose("web:3", "web:2");
+        succeed("rollback", "shop", "-to=1", "-auto-approve");
+
+        editCompose("replicas: 2", "replicas: 3");
+        apply();
+
+        assertThat(images("web")).containsExactly("web:1");
+        assertHoldLasts();
+    }
+
     private List<Integer> targets() {
         return service("web")
                 .spec()
