@@ -57,7 +57,7 @@ public final class HeldReleases implements PlannedImplication {
                 services.forEach(service -> resources.put(service.address(), service));
                 services.stream()
                         .flatMap(service -> HeldValues.in(service.spec()).stream())
-                        .flatMap(note -> note.buildAddresses().stream())
+                        .flatMap(note -> note.idleAddresses().stream())
                         .filter(build -> state.resource(build).isEmpty())
                         .forEach(build -> leaveOut(build, resources));
                 revised = revised.with(resources);

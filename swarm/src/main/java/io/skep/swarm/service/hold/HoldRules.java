@@ -46,7 +46,7 @@ public final class HoldRules implements OrderRule {
             List<Address> whole =
                     new ArrayList<>(awaitingRemoval(release.record().hold().orElseThrow(), context));
             notes.forEach((service, note) -> {
-                note.buildAddresses().stream().filter(context::isStored).forEach(held::add);
+                note.idleAddresses().stream().filter(idle -> idle.is(Kinds.VOLUME) ? context.change(idle) instanceof Change.Delete : context.isStored(idle)).forEach(held::add);
                 if (note.waits() || isIdle(service, release, context)) {
                     whole.add(service);
                 } else if (note.holdsAny()) {
@@ -102,7 +102,7 @@ public final class HoldRules implements OrderRule {
     private static List<Address> stillNamed(Address service, HeldValues note, PlanContext context) {
         ServiceSpec spec = ServiceSpec.of(context.spec(service).orElse(Entries.NONE));
         boolean holdsMount =
-                note.values().stream().anyMatch(value -> value.path().startsWith("mount"));
+                note.values().stream().anyMatch(HeldValues.Held::isMount);
         return leaving(context)
                 .filter(object -> spec.networks().contains(object)
                         || (holdsMount

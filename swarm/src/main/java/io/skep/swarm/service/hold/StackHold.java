@@ -102,7 +102,8 @@ record StackHold(
         boolean waits = isMigration(service)
                 ? !withSameCode.isEmpty() || is(service, Version.ROLLED_BACK)
                 : !withSameCode.isEmpty() && holder.isEmpty() && !draft.isStored(address);
-        List<String> builds = holder.isPresent() || waits ? idleBuild(address) : List.of();
+        List<String> idle = new ArrayList<>(idleVolumes(service));
+        idle.addAll((holder.isPresent() || waits) ? idleBuild(address) : List.of());
 
         Entries spec = service.spec();
         Optional<Image> image = service.image();
@@ -113,7 +114,7 @@ record StackHold(
             image = Optional.of(images.describe(address, plannedImage(address), Optional.empty()));
         }
         return dependingOnReferences(Objects.requireNonNull(topology.resources().get(address))
-                .withSpec(new HeldValues(rollback, service.values(), image, waits, builds).addTo(spec)));
+                .withSpec(new HeldValues(rollback, service.values(), image, waits, idle).addTo(spec)));
     }
 
     private Value plannedImage(Address service) {
@@ -129,6 +130,15 @@ record StackHold(
         return (goesOn || staying.contains(service))
                 && draft.isStored(service)
                 && images.judge(service, own) == Version.ROLLED_BACK;
+    }
+
+    /** A volume whose mount is rolled back keeps its place, so that the service finds its data there when the hold ends. */
+    private List<String> idleVolumes(HeldService service) {
+        return draft.dependencies(service.address()).stream()
+                .filter(volume -> volume.is(Kinds.VOLUME) && draft.isStored(volume))
+                .filter(_ -> service.values().stream().anyMatch(HeldValues.Held::isMount))
+                .map(Address::toString)
+                .toList();
     }
 
     /** Returns the image resource of a service, unless something outside the stack needs its next build. */

@@ -17,9 +17,9 @@ import java.util.Optional;
  * @param values the values that stay rolled back, apart from the image
  * @param image the image of the rolled-back release, if that release has changed the service
  * @param waits whether the plan leaves the service as it is, because a change would run the rolled-back code
- * @param builds the addresses of the images that need no build, because they have the rolled-back code
+ * @param idle the addresses of the images and volumes that only the rolled-back release uses. They are neither built nor removed.
  */
-public record HeldValues(long rollback, List<Held> values, Optional<Image> image, boolean waits, List<String> builds) {
+public record HeldValues(long rollback, List<Held> values, Optional<Image> image, boolean waits, List<String> idle) {
     private static final String NOTE = "hold";
     private static final SpecReader<HeldValues> READER = SpecReader.of(HeldValues.class);
 
@@ -28,7 +28,11 @@ public record HeldValues(long rollback, List<Held> values, Optional<Image> image
      *
      * @param digest the salted digest of what the topology has for it
      */
-    public record Held(String path, String digest) {}
+    public record Held(String path, String digest) {
+        public boolean isMount() {
+            return path.startsWith("mount");
+        }
+    }
 
     /**
      * The two images of a service. A sensitive one is given by its digest.
@@ -63,8 +67,8 @@ public record HeldValues(long rollback, List<Held> values, Optional<Image> image
         return holdsImage() || !values.isEmpty();
     }
 
-    public List<Address> buildAddresses() {
-        return builds.stream().map(Address::parse).toList();
+    public List<Address> idleAddresses() {
+        return idle.stream().map(Address::parse).toList();
     }
 
     /** Returns a spec with this note. */
@@ -80,7 +84,7 @@ public record HeldValues(long rollback, List<Held> values, Optional<Image> image
                                 .toList()))
                 .with("image", image.map(HeldValues::toValue).orElse(Value.NOTHING))
                 .with("waits", Values.bool(waits))
-                .with("builds", Values.texts(builds));
+                .with("idle", Values.texts(idle));
         return spec.with(
                 ResourceState.OUTSIDE_VALUES,
                 Values.entriesOf(spec, ResourceState.OUTSIDE_VALUES).with(NOTE, note));
