@@ -117,6 +117,25 @@ class StoredRollbackTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @MethodSource(Release.SINCE_0_7)
+    void a_hold_lets_other_edits_through(Release release) throws Exception {
+        Project project = release.fixture("rolled-back", target);
+        String compose = Files.readString(project.file("compose.yaml"));
+        project.write(
+                "compose.yaml", compose.replace("secrets: [token]", "secrets: [token]\n    deploy: { replicas: 3 }"));
+        project.write("token.txt", "a-rotated-token");
+
+        project.run("apply", "-auto-approve");
+
+        assertThat(runningImage(project)).startsWith(FIRST_IMAGE);
+        assertThat(project.json("state", "pull").findValuesAsString("path"))
+                .contains("config /banner")
+                .doesNotContain("secret token");
+        assertThat(project.json("state", "pull").findValuesAsString("replicas")).contains("3");
+        project.run("plan", "-detailed-exitcode");
+    }
+
     private static String runningImage(Project project) {
         return project.json("status", "-json").at("/swarm/services/0/image").asString();
     }

@@ -46,7 +46,11 @@ public final class HoldRules implements OrderRule {
             List<Address> whole =
                     new ArrayList<>(awaitingRemoval(release.record().hold().orElseThrow(), context));
             notes.forEach((service, note) -> {
-                note.idleAddresses().stream().filter(idle -> idle.is(Kinds.VOLUME) ? context.change(idle) instanceof Change.Delete : context.isStored(idle)).forEach(held::add);
+                note.idleAddresses().stream()
+                        .filter(idle -> idle.is(Kinds.VOLUME)
+                                ? context.change(idle) instanceof Change.Delete
+                                : context.isStored(idle))
+                        .forEach(held::add);
                 if (note.waits() || isIdle(service, release, context)) {
                     whole.add(service);
                 } else if (note.holdsAny()) {
@@ -101,8 +105,7 @@ public final class HoldRules implements OrderRule {
     /** Returns what the rolled-back release was to remove, although a held value names it. */
     private static List<Address> stillNamed(Address service, HeldValues note, PlanContext context) {
         ServiceSpec spec = ServiceSpec.of(context.spec(service).orElse(Entries.NONE));
-        boolean holdsMount =
-                note.values().stream().anyMatch(HeldValues.Held::isMount);
+        boolean holdsMount = note.values().stream().anyMatch(HeldValues.Held::isMount);
         return leaving(context)
                 .filter(object -> spec.networks().contains(object)
                         || (holdsMount
@@ -148,12 +151,13 @@ public final class HoldRules implements OrderRule {
                         + (context.isStored(service) ? " stays as it is" : " is not created"));
             }
         });
-        awaitingRemoval(release.record().hold().orElseThrow(), context)
-                .forEach(service -> parts.add(ObjectNames.dockerName(service) + " is not removed"));
+        List<Address> unremoved = awaitingRemoval(release.record().hold().orElseThrow(), context);
+        unremoved.forEach(service -> parts.add(ObjectNames.dockerName(service) + " is not removed"));
         ReleaseSubject subject = release.subject();
         return ServiceWarnings.RELEASE_HELD
                 .about(
-                        List.copyOf(notes.keySet()),
+                        Stream.concat(notes.keySet().stream(), unremoved.stream())
+                                .toList(),
                         "The " + subject + " is rolled back: " + String.join("; ", parts) + ".")
                 .withHint(
                         "Such a value stays until you change it, and every other edit applies. New code ends the hold, and so"
