@@ -1,5 +1,7 @@
 package io.skep.swarm;
 
+import io.skep.swarm.service.image.KeepServiceImage;
+import io.skep.swarm.service.image.NodeImagesType;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
@@ -25,7 +27,6 @@ import io.skep.swarm.image.build.BuilderSetup;
 import io.skep.swarm.image.build.BuildsBeforeDisruptions;
 import io.skep.swarm.image.build.ImageBlock;
 import io.skep.swarm.image.build.ImageType;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.impact.HostForecast;
 import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.impact.StandaloneCollisions;
@@ -56,8 +57,6 @@ import io.skep.swarm.service.database.InitializedDatabases;
 import io.skep.swarm.service.database.SecondServers;
 import io.skep.swarm.service.hold.HoldRules;
 import io.skep.swarm.service.image.ImagesBeforeRollouts;
-import io.skep.swarm.service.image.KeptImagesAfterReleases;
-import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.service.image.StaleCredentials;
 import io.skep.swarm.service.release.ReleaseRules;
@@ -136,13 +135,8 @@ public final class SwarmTypes {
                 new DeclaredVolumeType(timers, moveSetup),
                 new ImageType(builderSetup, teardown),
                 new NodeImagesType(teardown),
-                new KeptImagesType(),
-                new ServiceType((service, plan) -> Stream.of(
-                                HoldTask.plan(service, plan),
-                                KeepTaskFiles.plan(service, plan),
-                                ImagesBeforeRollouts.plan(service, plan))
-                        .<Step>flatMap(List::stream)
-                        .toList()));
+                
+                new ServiceType((service, plan) -> Stream.of(HoldTask.plan(service, plan), KeepTaskFiles.plan(service, plan), ImagesBeforeRollouts.plan(service, plan)).<Step>flatMap(List::stream).toList(), KeepServiceImage::plan));
     }
 
     /**
@@ -226,7 +220,7 @@ public final class SwarmTypes {
                 new DistinctSubnets(),
                 new SubnetCapacity(),
                 new BuildsBeforeDisruptions(),
-                new KeptImagesAfterReleases(),
+                
                 new BindSourcesAroundServices(),
                 new MissingBindSources());
     }
@@ -238,7 +232,7 @@ public final class SwarmTypes {
                 TaskLocations.SURVEY,
                 MovingTags.SURVEY,
                 InitializedDatabases.SURVEY,
-                KeptImagesAfterReleases.SURVEY,
+                
                 ImagesBeforeRollouts.SURVEY,
                 StaleCredentials.SURVEY,
                 StrandedCopies.SURVEY,

@@ -33,7 +33,7 @@ public final class Kinds {
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
     public static final String IMAGE = "image";
-    public static final String KEPT_IMAGES = "kept_images";
+    
     public static final String NODE_IMAGES = "node_images";
     public static final String SERVICE = "service";
     public static final String JOB_TIMERS = "job_timers";
@@ -58,10 +58,9 @@ public final class Kinds {
             JOB_TIMERS,
             CLOUD_INIT,
             CONFIG_NETWORK,
-            KEPT_IMAGES,
+            NODE_IMAGES,
             SWARM_FIREWALL,
-            "firewall_member",
-            "node_images");
+            "firewall_member");
 
     private Kinds() {}
 

@@ -1,5 +1,6 @@
 package io.skep.swarm.impact;
 
+import io.skep.swarm.image.build.NodeBuilds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
@@ -7,7 +8,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -83,7 +83,7 @@ record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
                 .filter(node -> context.awaitedHosts().contains(node.address().host()))
                 .filter(node -> node.before().filter(NodeView::isReady).isPresent() && node.mayReceive(placement))
                 .map(node -> node.address().host())
-                .filter(host -> NodeImagesType.lacksImageOf(context, host, change.address(), after)
+                .filter(host -> NodeBuilds.lacksImageOf(context, host, change.address(), after)
                         || mayLackPreloadedImage(host, change))
                 .findFirst()
                 .map(host -> "the swarm still gives tasks to " + host.label()

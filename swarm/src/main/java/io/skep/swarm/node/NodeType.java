@@ -32,7 +32,6 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.NodeDocument;
 import io.skep.swarm.manager.NodeOutputs;
@@ -118,7 +117,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
 
         @Override
         public Set<String> kinds() {
-            return Set.of(Kinds.NODE, NodeImagesType.KIND, Kinds.KEPT_IMAGES);
+            return Set.of(Kinds.NODE, Kinds.NODE_IMAGES);
         }
 
         @Override
@@ -283,7 +282,7 @@ public final class NodeType implements ResourceType, Importing, Diffing, Sequenc
      */
     @Override
     public Coupling coupling(Resource resource, Address dependency) {
-        return dependency.is(NodeImagesType.KIND) || dependency.is(Kinds.WIREGUARD)
+        return dependency.is(Kinds.NODE_IMAGES) || dependency.is(Kinds.WIREGUARD)
                 ? Coupling.SURVIVES
                 : Coupling.REPLACED;
     }

@@ -33,7 +33,6 @@ import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.build.ImageType;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.image.build.PruneImages;
 import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
@@ -77,20 +76,22 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     /** An observed value that only a failed job has. It becomes a difference, so the next apply runs the job again. */
     private static final String LAST_RUN = "last_run";
 
-    private final BiFunction<Address, PlanContext, List<Step>> keepFiles;
+    private final BiFunction<Address, PlanContext, List<Step>> ahead;
+private final BiFunction<Address, PlanContext, List<Step>> afterRollout;
 
-    /** Creates a type that leaves anonymous volumes to their fate. */
-    public ServiceType() {
-        this((_, _) -> List.of());
-    }
+/** Creates a type that leaves anonymous volumes and images to their fate. */
+public ServiceType() {
+this((_, _) -> List.of(), (_, _) -> List.of());
+}
 
-    /** Creates a type with a function that plans the steps that keep a task's files. */
-    public ServiceType(BiFunction<Address, PlanContext, List<Step>> keepFiles) {
-        super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
-        this.keepFiles = keepFiles;
-    }
+/** Creates a type with the functions that plan the steps for a service's files and images, before and after its rollout. */
+public ServiceType(BiFunction<Address, PlanContext, List<Step>> ahead, BiFunction<Address, PlanContext, List<Step>> afterRollout) {
+super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
+this.ahead = ahead;
+this.afterRollout = afterRollout;
+}
 
-    /** Returns the block type for {@code service "name" { ... }}. */
+/** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
                 new ServiceType(), ServiceType::references, ServiceValidator::validate, ServiceDocument::normalize);
@@ -299,7 +300,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         Entries spec = resource.spec();
         return switch (dependency.kind()) {
             case Kinds.SWARM -> Coupling.REPLACED;
-            case NodeImagesType.KIND -> Coupling.SURVIVES;
+            case Kinds.NODE_IMAGES -> Coupling.SURVIVES;
             case ImageType.KIND ->
                 Coupling.replacedIf(ServiceSpec.of(spec).rawImage().equals(ImageType.nameOf(dependency)));
             case Kinds.VOLUME ->
@@ -311,21 +312,22 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
 
     @Override
     public List<Step> stepsAhead(Address address, PlanContext context) {
-        return keepFiles.apply(address, context);
+        return ahead.apply(address, context);
     }
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         List<Step> steps = new ArrayList<>();
         AwaitDependencies.plan(create.address(), create.after(), context).ifPresent(steps::add);
-        steps.add(new CreateService(create.address(), IgnoredFields.forCreate(create, context)));
-        if (!isScheduled(create.after())) {
-            steps.add(new ConvergeService(create.address(), create.after()));
-        }
-        return steps;
-    }
+steps.add(new CreateService(create.address(), IgnoredFields.forCreate(create, context)));
+if (!isScheduled(create.after())) {
+steps.add(new ConvergeService(create.address(), create.after()));
+}
+steps.addAll(afterRollout.apply(create.address(), context));
+return steps;
+}
 
-    private static boolean isScheduled(Entries spec) {
+private static boolean isScheduled(Entries spec) {
         return ServiceSpec.of(spec).schedule().isPresent();
     }
 
@@ -358,7 +360,8 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                             ? new AwaitRelease(address, awaited)
                             : new ConvergeService(address, awaited));
         }
-        if (ImageType.isUsedBy(after)) {
+        steps.addAll(afterRollout.apply(address, context));
+if (ImageType.isUsedBy(after)) {
             steps.add(new PruneImages(
                     address, Entries.NONE.with("image", ServiceSpec.of(after).rawImage())));
         }

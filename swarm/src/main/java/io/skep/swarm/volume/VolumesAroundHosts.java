@@ -14,7 +14,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -193,7 +192,7 @@ public final class VolumesAroundHosts implements OrderRule {
         List<Edge> edges = new ArrayList<>();
         if (step.step() instanceof RestoreVolume restore
                 && restore.backup().get(RestoreVolume.LOAD_CONTAINER) instanceof Entries container) {
-            steps.of(restore.host().as(NodeImagesType.KIND))
+            steps.of(restore.host().as(Kinds.NODE_IMAGES))
                     .forEach(image -> edges.add(new Edge(step, image, /* needed= */ false)));
             OpaqueValues.origins(List.of(container)).stream()
                     .flatMap(origin -> steps.of(Address.parse(origin.resource())).stream())

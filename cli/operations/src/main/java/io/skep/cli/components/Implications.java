@@ -26,7 +26,6 @@ import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.hold.HeldReleases;
 import io.skep.swarm.service.image.ImagePlacement;
-import io.skep.swarm.service.image.KeptImagesType;
 import io.skep.swarm.stack.PendingNetworkModes;
 import io.skep.swarm.stack.ScaledServices;
 import io.skep.swarm.volume.DeclaredVolumes;
@@ -58,7 +57,7 @@ final class Implications {
             editing(ConfigNetworks::applyDefaults),
             editing(SwarmBlock::applyDefaultLogging),
             editing(ImagePlacement::applyTo),
-            editing(KeptImagesType::addTo),
+            
 
             // Timers run on hosts, but are about services.
             editing(resources -> PruneType.addTo(resources, ServiceType.names(resources))),

@@ -1,5 +1,6 @@
 package io.skep.cli.context;
 
+import io.skep.swarm.service.image.ImagePlacement;
 import io.skep.cli.components.Components;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
@@ -15,7 +16,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.TopologyWarnings;
-import io.skep.swarm.service.image.KeptImagesType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -138,7 +138,7 @@ public record PartialTopology(
                 .forEach(stored -> resources.put(
                         stored.address(),
                         new Resource(stored.address(), stored.spec(), stored.dependencies(), "the state")));
-        KeptImagesType.restoreKeepImage(resources);
+        ImagePlacement.restoreKeepImage(resources);
         return new Holding(
                 isNeeded,
                 LoadedTopology::isMissingInput,

@@ -78,7 +78,7 @@ public final class RootCauses {
                 release.services().stream().map(ReleaseState.Member::address).collect(Collectors.toSet());
         for (Address address : inputs.state().resources().keySet()) {
             List<Address> lacking =
-                    address.is(Kinds.KEPT_IMAGES) ? StateProblems.servicesNotKept(inputs, address) : List.of();
+                    address.is(Kinds.NODE_IMAGES) ? StateProblems.servicesNotKept(inputs, address) : List.of();
             if (!lacking.isEmpty() && members.containsAll(lacking)) {
                 find("drift", Subject.of(address)).ifPresent(problems::remove);
             }

@@ -13,7 +13,7 @@ import io.skep.provision.problem.Problem.Subject;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.service.image.KeptImagesSpec;
+import io.skep.swarm.service.image.KeptServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
                 .filter(address -> inputs.isPending(address) && !held.contains(address))
                 .forEach(address -> problems.add(unfinished(address, releases)));
         inputs.state().resources().keySet().stream()
-                .filter(address -> address.is(Kinds.KEPT_IMAGES) && !inputs.isPending(address))
+                .filter(address -> address.is(Kinds.NODE_IMAGES) && !inputs.isPending(address))
                 .forEach(address -> imagesNotKept(address).ifPresent(problems::add));
         Set<Address> broken = remedies.hosts().stream()
                 .filter(host -> host.condition().isError())
@@ -86,7 +86,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
 
     /** Returns what a sentence calls a resource. A service has the name that Docker's and skep's commands take. */
     private static String nameOf(Address address) {
-        if (address.is(Kinds.KEPT_IMAGES)) {
+        if (address.is(Kinds.NODE_IMAGES)) {
             return "The set of images that " + address.label() + " keeps";
         }
         return address.is(Kinds.SERVICE) && !address.isDeposed()
@@ -154,7 +154,7 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
     static List<Address> servicesNotKept(HealthInputs inputs, Address keptImages) {
         return inputs.cluster()
                 .map(cluster -> cluster.observed(keptImages) instanceof Observed.Present present
-                        ? KeptImagesSpec.of(present.values()).notKept()
+                        ? KeptServices.of(present.values()).notKept()
                         : List.<Address>of())
                 .orElse(List.of());
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.AtomicFile;
@@ -150,6 +151,7 @@ public final class PlanFile {
     private static void addRefusals(ObjectNode plan) {
         replaceWarningsOfStoredSecrets(plan);
         MarkedUpdates.moveToRecords(plan);
+KeptImagesMigration.ofPlan(plan);
         if (plan.path("terms") instanceof ObjectNode metadata) {
             metadata.putNull("commit");
         }

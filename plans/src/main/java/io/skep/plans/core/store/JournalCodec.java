@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptedLines;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
@@ -30,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class JournalCodec {
     private static final List<FormatMigration> MIGRATIONS =
-            List.of(JournalCodec::addOperationField, line -> line.put("format", 3));
+            List.of(JournalCodec::addOperationField, line -> KeptImagesMigration.ofJournalLine(line.put("format", 3)));
     private static final int FORMAT = MIGRATIONS.size() + 1;
     private static final int CHECKSUM_LENGTH = 8;
     private static final String INITIAL_CHECKSUM = "00000000";

@@ -1,5 +1,6 @@
 package io.skep.plans.core.store;
 
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.ChecksummedDocument;
@@ -29,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StateCodec {
     private static final List<FormatMigration> MIGRATIONS =
-            List.of(FormatMigration.SAME_CONTENT, state -> state.putObject("releases"));
+            List.of(FormatMigration.SAME_CONTENT, StateCodec::addReleases);
     private static final ChecksummedDocument DOCUMENT =
             new ChecksummedDocument("state", MIGRATIONS, List.of(NextStep.skep("recover")));
 
@@ -87,7 +88,13 @@ public final class StateCodec {
         return new JournalCodec(json(lineage), encryption, lineage);
     }
 
-    /** Migrates the record of a run from format 2, which held no images. */
+    /** Migrates a state from format 2, which held no releases and had two resources for a node's images. */
+private static void addReleases(ObjectNode state) {
+KeptImagesMigration.ofState(state);
+state.putObject("releases");
+}
+
+/** Migrates the record of a run from format 2, which held no images. */
     private static void addImages(ObjectNode run) {
         for (JsonNode change : run.path("changes")) {
             if (change instanceof ObjectNode fields) {

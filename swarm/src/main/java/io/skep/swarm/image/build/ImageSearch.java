@@ -53,7 +53,7 @@ public record ImageSearch(Optional<ImageHolders> source, List<String> failures, 
     private static ImageSearch run(
             ReadContext context, ImageName image, List<EngineLocation> locations, Optional<EngineLocation> builder)
             throws InterruptedException {
-        List<EngineLocation> nodes = NodeImagesType.locations(context);
+        List<EngineLocation> nodes = NodeBuilds.locations(context);
         List<String> failures = new ArrayList<>();
         boolean askedAllNodes = true;
         boolean builderAnswers = true;
@@ -88,7 +88,7 @@ public record ImageSearch(Optional<ImageHolders> source, List<String> failures, 
     static List<EngineLocation> locations(ReadContext context, ImageOutputs built) {
         return built.builder().equals(EngineLocation.SIMULATED)
                 ? List.of()
-                : Stream.concat(Stream.of(built.builder()), NodeImagesType.locations(context).stream())
+                : Stream.concat(Stream.of(built.builder()), NodeBuilds.locations(context).stream())
                         .distinct()
                         .filter(location -> location.host()
                                 .filter(host -> context.outputs(host).entries().isEmpty())

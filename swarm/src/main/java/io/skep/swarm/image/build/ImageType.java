@@ -55,7 +55,7 @@ import java.util.function.Consumer;
 
 /**
  * The {@code image} resource type: an image that skep builds from source. Its tag is a digest of the build's inputs, so
- * a change to the source is a change to the name that services use. {@link NodeImagesType} brings it to the nodes.
+ * a change to the source is a change to the name that services use. A node's {@code node_images} resource brings it to the nodes.
  */
 public final class ImageType implements ResourceType, Pinning, Diffing, Naming, Sequencing, Sandboxed, Rehearsable {
     public static final String KIND = Kinds.IMAGE;
@@ -197,7 +197,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             pinned = pinned.overlaidWith(PinnedContext.read(context, desired.spec(), target));
             ImageSpec spec = ImageSpec.of(desired.spec().overlaidWith(pinned));
             expectedPlatform(context, spec, built)
-                    .ifPresent(platform -> NodeImagesType.PlannedPlatforms.of(context)
+                    .ifPresent(platform -> NodeBuilds.PlannedPlatforms.of(context)
                             .byImage()
                             .put(desired.address(), platform));
             List<Diagnostic> diagnostics = new ArrayList<>();
@@ -282,7 +282,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             return Optional.of(configured.orElse(BuildImage.SIMULATED_PLATFORM));
         }
         return context.observed(host.get()) instanceof Observed.Present
-                ? Optional.of(NodeImagesType.platformOf(context, host.get()))
+                ? Optional.of(NodeBuilds.platformOf(context, host.get()))
                 : Optional.empty();
     }
 

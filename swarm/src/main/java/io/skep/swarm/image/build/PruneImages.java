@@ -42,7 +42,7 @@ public record PruneImages(Address address, Entries spec) implements ObjectStep, 
 
     private static void prune(ApplyContext context, String repository, ImagePruner.Retained retained)
             throws InterruptedException {
-        for (EngineLocation node : NodeImagesType.locations(context)) {
+        for (EngineLocation node : NodeBuilds.locations(context)) {
             if (node.host()
                     .map(context::reachability)
                     .filter(Reachability::isSilent)

@@ -1,5 +1,6 @@
 package io.skep.swarm.image.build;
 
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
@@ -21,7 +22,7 @@ record RemoveImage(Address address, Entries spec) implements ClusterStep, Step.R
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         ImageSpec image = ImageSpec.of(spec);
         String repository = image.repository().orElseThrow();
-        for (Address node : context.outputs(NodeImagesType.KIND).keySet()) {
+        for (Address node : context.outputs(Kinds.NODE_IMAGES).keySet()) {
             if (context.reachability(node.host()).isSilent()) {
                 context.note("the image stays on " + node.label() + ", which does not answer");
             } else if (!context.isBeingRemoved(node)) {

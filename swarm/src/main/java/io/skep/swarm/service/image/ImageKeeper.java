@@ -1,5 +1,8 @@
 package io.skep.swarm.service.image;
 
+import io.skep.swarm.engineapi.EngineError;
+import java.util.Map;
+import java.util.TreeMap;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
@@ -30,22 +33,43 @@ record ImageKeeper(ImageName reference, ImageView image) {
         return ImageView.find(engine, reference).map(image -> new ImageKeeper(reference, image));
     }
 
-    /** Returns the names of the keepers that an engine has. */
-    static List<String> namesOn(EngineReader engine) throws RemoteException, InterruptedException {
-        return engine.containers(/* all= */ true).stream()
-                .filter(container -> container.labels().has(OwnerLabels.IMAGE_KEEPER))
-                .flatMap(container -> container.names().stream())
-                .map(name -> name.substring(1))
-                .toList();
-    }
+    /** Returns the image of each of an engine's keepers, by the keeper's name. */
+static Map<String, ImageName> imagesByName(EngineReader engine) throws RemoteException, InterruptedException {
+Map<String, ImageName> keepers = new TreeMap<>();
+for (EngineReader.ListedContainer container : engine.containers(/* all= */ true)) {
+if (container.labels().has(OwnerLabels.IMAGE_KEEPER)) {
+container.names().forEach(name -> keepers.put(name.substring(1), new ImageName(container.image())));
+}
+}
+return keepers;
+}
 
-    /** The name depends on the image's ID too, because a tag can move. */
+/** Gives an image a keeper unless it has one, and returns those of the existing keepers that this one supersedes. */
+static Map<String, ImageName> renew(EngineApi engine, ImageName reference, Map<String, ImageName> existing) throws RemoteException, InterruptedException {
+ImageKeeper keeper = of(engine, reference).orElseThrow(() -> new RemoteException("the engine does not have " + reference.text(), /* retryable= */ false));
+try {
+if (!existing.containsKey(keeper.name())) {
+keeper.createOn(engine);
+}
+} catch (EngineError e) {
+// A conflict means that the step of another service with this image was faster.
+if (e.status() != 409) {
+throw e;
+}
+}
+Map<String, ImageName> superseded = new TreeMap<>(existing);
+superseded.values().retainAll(Set.of(reference));
+superseded.remove(keeper.name());
+return superseded;
+}
+
+/** The name depends on the image's ID too, because a tag can move. */
     String name() {
         String identity = reference.text() + " " + image.id().text();
         return PREFIX + Sha256.hex(identity).substring(0, 12);
     }
 
-    void createOn(EngineApi engine) throws RemoteException, InterruptedException {
+    private void createOn(EngineApi engine) throws RemoteException, InterruptedException {
         ObjectNode container = EngineJson.object().put("Image", reference.text());
         container.putObject("Labels").put(OwnerLabels.IMAGE_KEEPER, "true");
         // No image has this program, so an accidental `docker start` runs nothing.
@@ -63,13 +87,16 @@ record ImageKeeper(ImageName reference, ImageView image) {
         engine.create(ApiPath.to("/containers/create").with("name", name()), container);
     }
 
-    /** Removes the other keepers of an engine. Their images stay until something prunes them. */
     @RequiresEffect(Effect.RemovesObject.class)
-    static void removeAllExcept(EngineApi engine, Set<String> needed) throws RemoteException, InterruptedException {
-        for (String name : namesOn(engine)) {
-            if (!needed.contains(name)) {
-                engine.delete(ApiPath.to("/containers", name).with("v", "true"));
-            }
-        }
-    }
+static void removeAll(EngineApi engine) throws RemoteException, InterruptedException {
+remove(engine, imagesByName(engine).keySet());
+}
+
+/** Removes keepers from an engine. Their images stay until something prunes them. */
+@RequiresEffect(Effect.RemovesObject.class)
+static void remove(EngineApi engine, Set<String> names) throws RemoteException, InterruptedException {
+for (String name : names) {
+engine.delete(ApiPath.to("/containers", name).with("v", "true"));
+}
+}
 }

@@ -1,5 +1,10 @@
 package io.skep.swarm.service.image;
 
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.image.build.NodeBuilds;
+import java.util.Objects;
+import io.skep.swarm.service.block.ServiceBlock;
+import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -11,7 +16,6 @@ import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.build.ImageSchema;
 import io.skep.swarm.image.build.ImageType;
-import io.skep.swarm.image.build.NodeImagesType;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
@@ -41,14 +45,50 @@ public final class ImagePlacement {
         this.nodes = ofKind(Kinds.NODE).stream().map(Resource::address).toList();
     }
 
-    /** Adds the {@code node_images} resources in place, and makes nodes and services depend on them. */
-    public static void applyTo(SortedMap<Address, Resource> resources) {
-        if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
-            new ImagePlacement(resources).placeAll();
-        }
-    }
+    /**
+* Adds the {@code node_images} resources in place, and makes nodes and services depend on those with built images. Removes {@code keep_image} from the
+* services, so that setting it updates no service and repeats no job.
+*/
+public static void applyTo(SortedMap<Address, Resource> resources) {
+ImagePlacement placement = new ImagePlacement(resources);
+if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
+placement.placeAll();
+}
+ServiceBlock.take(resources, ServiceSchema.KEEP_IMAGE).forEach((address, keeps) -> {
+if (Values.revealed(keeps).equals(Values.bool(true))) {
+Resource service = Objects.requireNonNull(resources.get(address));
+placement.nodesFor(service).forEach(node -> placement.keep(service, node));
+}
+});
+}
 
-    /** Returns the nodes that may run a service. */
+/** Gives stored services the {@code keep_image} back that {@link #applyTo} has removed, so that they can stand in for their blocks. */
+public static void restoreKeepImage(SortedMap<Address, Resource> stored) {
+List<Address> kept = Address.ofKind(stored, Kinds.NODE_IMAGES).values().stream()
+.flatMap(resource -> KeptServices.of(resource.spec()).addresses().stream())
+.toList();
+for (Address address : kept) {
+stored.computeIfPresent(address, (_, service) -> service.withSpec(service.spec().with(ServiceSchema.KEEP_IMAGE, Values.bool(true))));
+}
+}
+
+/** Adds a service to a node's resource. That depends on the swarm, which knows the image, but not on the node or the service. */
+private void keep(Resource service, Address node) {
+Resource holder = imagesOn(node, service);
+String key = service.address().toString();
+Entries spec = withEntry(holder.spec(), KeptServices.SERVICES, key, Values.text(KeptServices.KEPT));
+if (!ServiceSpec.of(service.spec()).registryAuth().is(true)) {
+spec = withEntry(spec, KeptServices.REGISTRY_AUTH, key, service.spec().get(KeptServices.REGISTRY_AUTH));
+}
+resources.put(holder.address(), holder.withSpec(spec).dependingOn(Cluster.ADDRESS));
+}
+
+private Resource imagesOn(Address node, Resource cause) {
+Address address = node.as(Kinds.NODE_IMAGES);
+return resources.getOrDefault(address, new Resource(address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), cause.location()));
+}
+
+/** Returns the nodes that may run a service. */
     public List<Address> nodesFor(Resource service) {
         return nodes.stream().filter(node -> mayRun(node, service)).toList();
     }
@@ -98,18 +138,15 @@ public final class ImagePlacement {
      *     uses the image
      */
     private void place(Resource image, Address node, List<Resource> services) {
-        Address address = node.as(NodeImagesType.KIND);
-        Resource holder = resources.getOrDefault(
-                address,
-                new Resource(
-                        address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), image.location()));
-        String key = image.address().toString();
-        Entries spec = withEntry(holder.spec(), NodeImagesType.IMAGES, key, ImageType.nameOf(image.address()));
+        Resource holder = imagesOn(node, image);
+Address address = holder.address();
+String key = image.address().toString();
+        Entries spec = withEntry(holder.spec(), NodeBuilds.IMAGES, key, ImageType.nameOf(image.address()));
         List<List<String>> limits = services.stream().map(this::architectures).toList();
         if (!limits.isEmpty() && limits.stream().noneMatch(List::isEmpty)) {
             List<String> allowed =
                     limits.stream().flatMap(List::stream).distinct().sorted().toList();
-            spec = withEntry(spec, NodeImagesType.ARCHITECTURES, key, Values.texts(allowed));
+            spec = withEntry(spec, NodeBuilds.ARCHITECTURES, key, Values.texts(allowed));
         }
         resources.put(address, holder.withSpec(spec));
         addDependency(address, image.address());
@@ -118,7 +155,7 @@ public final class ImagePlacement {
     }
 
     /** Returns a spec with one more entry in an attribute that is a map. */
-    public static Entries withEntry(Entries spec, String attribute, String key, Value value) {
+    private static Entries withEntry(Entries spec, String attribute, String key, Value value) {
         return spec.with(attribute, Values.entriesOf(spec, attribute).with(key, value));
     }
 

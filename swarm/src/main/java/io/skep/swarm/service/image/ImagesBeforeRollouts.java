@@ -213,7 +213,19 @@ public final class ImagesBeforeRollouts implements OrderRule {
     }
 
     @Override
-    public Stage stage() {
+public Map<Address, String> skips(StepGraph graph, PlanContext context) {
+Map<Address, String> skipped = new TreeMap<>();
+for (StepGraph.Node node : graph.steps()) {
+if (node.step() instanceof KeepServiceImage keep) {
+keep.nodes().stream().filter(images -> context.awaitedHosts().contains(images.host()))
+.forEach(images -> skipped.put(images, "it needs " + images.label() + ", which does not answer"));
+}
+}
+return skipped;
+}
+
+@Override
+public Stage stage() {
         return Stage.IMAGES;
     }
 

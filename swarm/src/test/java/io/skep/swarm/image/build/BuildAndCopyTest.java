@@ -192,7 +192,7 @@ class BuildAndCopyTest {
 
     @Test
     void an_image_of_an_earlier_release_gets_another_tag_only_if_the_legacy_builder_got_it_wrong() throws Exception {
-        context.addOutputs(Address.of("node_images", "b"), NodeImagesType.OUTPUTS);
+        context.addOutputs(Address.of("node_images", "b"), NodeBuilds.OUTPUTS);
         b.onRequest(INSPECT, 200, "{\"Comment\":\"\"}");
         assertThat(changesDigestOfEarlierRelease("FROM a")).isFalse();
         assertThat(changesDigestOfEarlierRelease(HEREDOC)).isTrue();
@@ -275,7 +275,7 @@ class BuildAndCopyTest {
 
     @Test
     void an_image_that_only_a_silent_node_may_have_is_missing_as_long_as_its_builder_answers() throws Exception {
-        context.addOutputs(Address.of("node_images", "b"), NodeImagesType.OUTPUTS);
+        context.addOutputs(Address.of("node_images", "b"), NodeBuilds.OUTPUTS);
         ImageOutputs built = ImageOutputs.of(Entries.NONE.with(ImageOutputs.BUILDER, Values.text(A.id())));
         a.onRequest(INSPECT, 404, "{\"message\":\"No such image\"}");
 

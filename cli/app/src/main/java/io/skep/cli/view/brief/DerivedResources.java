@@ -13,7 +13,7 @@ import java.util.Set;
 public final class DerivedResources {
 
     private static final Set<String> KINDS =
-            Set.of("firewall_member", Kinds.SWARM_FIREWALL, "node_images", Kinds.KEPT_IMAGES, Kinds.JOB_TIMERS);
+            Set.of("firewall_member", Kinds.SWARM_FIREWALL, Kinds.NODE_IMAGES, Kinds.JOB_TIMERS);
 
     private final WrittenValues written;
 

@@ -49,9 +49,6 @@ public final class InducedDifferences {
             return Optional.empty();
         }
         String path = difference.path();
-        if (address.is(Kinds.KEPT_IMAGES) && after.equals("the new release")) {
-            return Optional.of(path.replaceFirst("^services\\[\"(.*)\"]$", "$1") + " has a new release");
-        }
         boolean mayBeInduced = path.equals(NEEDS) || (PATHS.contains(path) && !Kinds.isFromProvider(address.kind()));
         if (!mayBeInduced || !after.startsWith(before)) {
             return Optional.empty();

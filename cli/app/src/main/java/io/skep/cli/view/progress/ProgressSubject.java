@@ -29,10 +29,9 @@ record ProgressSubject(Address address) implements Comparable<ProgressSubject> {
             Kinds.NODE,
             Kinds.FIREWALL,
             Kinds.SWARM_FIREWALL,
-            Kinds.KEPT_IMAGES,
+            Kinds.NODE_IMAGES,
             Kinds.JOB_TIMERS,
-            "firewall_member",
-            "node_images");
+            "firewall_member");
 
     static ProgressSubject of(Step step) {
         Address address = step.address().withoutDeposedSuffix();

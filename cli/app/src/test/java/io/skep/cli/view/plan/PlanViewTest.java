@@ -113,22 +113,6 @@ class PlanViewTest {
     }
 
     @Test
-    void the_kept_images_of_a_release_are_one_entry() {
-        Difference renewal = difference("services[\"service.web\"]", text("this release"), text("the new release"));
-        Plan plan = plan(
-                update("kept_images.a", entries(), entries(), renewal),
-                update("kept_images.b", entries(), entries(), renewal),
-                update("kept_images.c", entries(), entries(), renewal));
-
-        assertThat(render(plan)).contains("""
-                  # 3 sets of kept images will be updated in place: kept_images.a,
-                  #   kept_images.b, kept_images.c
-                  # (because service.web has a new release)
-
-                """);
-    }
-
-    @Test
     void a_line_of_the_impact_that_does_not_fit_is_wrapped_below_its_heading() {
         Plan plan = withSteps(update("service.redis", SERVICE, SERVICE, difference("image", text("a"), text("b"))));
 

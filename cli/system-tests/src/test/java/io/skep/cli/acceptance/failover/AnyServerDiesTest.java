@@ -195,7 +195,7 @@ class AnyServerDiesTest {
                 .follow(Duration.ofMinutes(20));
 
         assertThat(release.exitCode()).isEqualTo(6);
-        assertThat(release.text()).contains("deferred 1 change, because node-1 does not answer: kept_images.node-1.");
+        assertThat(release.text()).contains("deferred 1 change, because node-1 does not answer: node_images.node-1.");
         awaitPageOnEach(survivors, "release 2");
         for (String server : survivors) {
             awaitOwnSite(server);

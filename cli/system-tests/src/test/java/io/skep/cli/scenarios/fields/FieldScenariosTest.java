@@ -135,7 +135,6 @@ class FieldScenariosTest extends FieldScenarios {
                         "volume",
                         "image",
                         "node_images",
-                        "kept_images",
                         "service");
     }
 
@@ -170,7 +169,7 @@ class FieldScenariosTest extends FieldScenarios {
         return SwarmTypes.resources(
                         _ -> List.of(), BuilderSetup.NONE, _ -> false, (_, _, _) -> List.of(), (_, _) -> List.of())
                 .stream()
-                .filter(type -> !List.of("node_images", "kept_images").contains(type.kind()))
+                .filter(type -> !type.kind().equals("node_images"))
                 .toList();
     }
 

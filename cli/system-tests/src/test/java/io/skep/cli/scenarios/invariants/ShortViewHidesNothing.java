@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class ShortViewHidesNothing implements Invariant {
     private static final Pattern ENTRY = Pattern.compile("\n(?=  # [^ (])");
     private static final Pattern OWN_TO_SKEP = Pattern.compile(
-            "(firewall_member|swarm_firewall|node_images|kept_images|job_timers)\\..*|package\\.skep_.*|network\\..*_default");
+            "(firewall_member|swarm_firewall|node_images|job_timers)\\..*|package\\.skep_.*|network\\..*_default");
     private static final Pattern NO_CHANGE =
             Pattern.compile(" *(}|# \\(\\d+ unchanged attributes? hidden\\)|~ rolled_back .*)");
     /** A stack's label that only repeats the image. */

@@ -1,5 +1,7 @@
 package io.skep.cli.scenarios.status;
 
+import io.skep.swarm.fake.FakeContainers;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Main;
@@ -152,16 +154,14 @@ class StatusScreenTest extends FleetFixture {
     }
 
     @Test
-    void the_same_problem_of_several_hosts_is_told_once() throws IOException {
-        write("compose.yaml", COMPOSE.replace("shop:1.4", "shop:1.5"));
-        succeed(
-                "apply",
-                "-auto-approve",
-                "-exclude=kept_images.node-1",
-                "-exclude=kept_images.node-2",
-                "-exclude=kept_images.node-3");
+    void the_same_problem_of_several_hosts_is_told_once() {
+        for (String node : List.of("node-1", "node-2", "node-3")) {
+FakeContainers containers = world.engine(node).containers();
+containers.all().stream().filter(container -> container.at("/Config/Image").asString().contains("shop:1.4"))
+.forEach(container -> containers.removeExternally(container.path("Id").asString()));
+}
 
-        assertThat(unwrappedOutput(0, "status"))
+assertThat(unwrappedOutput(0, "status"))
                 .containsOnlyOnce("does not keep")
                 .contains("node-1 does not keep the image of shop_web", "The same applies to node-2, node-3.");
     }

@@ -241,9 +241,7 @@ public final class TargetSelection {
                     .toList()
                     .forEach(selected::add);
         }
-        selected.addAll(allAddresses.stream()
-                .filter(address -> keepsSelectedImage(address, selected))
-                .toList());
+        
         return selected;
     }
 
@@ -279,16 +277,6 @@ public final class TargetSelection {
                         .map(Change::address)
                         .toList()
                 : List.of();
-    }
-
-    /** Returns whether a node must get the image of a selected service, which is a part of that service's release. */
-    private boolean keepsSelectedImage(Address address, Set<Address> selected) {
-        return address.is(Kinds.KEPT_IMAGES)
-                && inputs.desired(address).stream()
-                        .flatMap(resource -> Values.entriesOf(resource.spec(), "services").entries().keySet().stream())
-                        .map(Address::parse)
-                        .anyMatch(selected::contains)
-                && needsNoOtherChange(address, selected);
     }
 
     /**

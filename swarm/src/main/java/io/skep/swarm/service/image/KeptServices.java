@@ -1,0 +1,130 @@
+package io.skep.swarm.service.image;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.apply.ApplyContext;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.engineapi.document.KeptRelease;
+import java.util.List;
+import io.skep.swarm.manager.Managers;
+import java.util.Map;
+import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.ObjectNames;
+import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import io.skep.swarm.service.placement.Placement;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import java.util.Set;
+import java.util.SortedMap;
+import io.skep.plans.schema.SpecReader;
+import java.util.stream.Stream;
+import io.skep.swarm.engineapi.document.SwarmService;
+import java.util.TreeMap;
+import io.skep.plans.text.value.Values;
+
+/**
+ * The services with {@code keep_image} that may run on a node, as its {@code node_images} resource lists them. It names services
+ * instead of images, because only the swarm knows every digest: an apply may resolve a tag, and another tool may own a service's image.
+ *
+ * @param services {@link #KEPT} or {@link #NOT_KEPT}, by the address of each service
+ * @param registryAuth the {@code registry_auth} of the services for which it may be false
+ */
+public record KeptServices(Map<String, String> services, Entries registryAuth) {
+
+    static final String SERVICES = "services";
+    static final String REGISTRY_AUTH = "registry_auth";
+    static final String KEPT = "kept";
+    private static final String NOT_KEPT = "not kept";
+
+    private static final SpecReader<KeptServices> READER = SpecReader.of(KeptServices.class);
+
+    public static KeptServices of(Entries values) {
+        return READER.read(values);
+    }
+
+    List<Address> addresses() {
+        return services.keySet().stream().map(Address::parse).sorted().toList();
+    }
+
+    /** Returns the services whose current image the node lacks, or could lose to a prune. */
+    public List<Address> notKept() {
+        return addresses().stream().filter(service -> !KEPT.equals(services.get(service.toString()))).toList();
+    }
+
+    /** Returns for each service whether the node keeps its current image. One that has none to keep counts as kept. */
+    Entries observe(ReadContext context, EngineReader manager, Address node) throws RemoteException, InterruptedException {
+        EngineReader engine = HostEngines.reader(context, node);
+        Set<String> keepers = ImageKeeper.imagesByName(engine).keySet();
+        SortedMap<String, String> found = new TreeMap<>();
+        for (Address address : addresses()) {
+            Optional<ImageName> image = imageFor(engine, SwarmService.named(manager, ObjectNames.dockerName(address)));
+            boolean isKept = image.isEmpty()
+                    || ImageKeeper.of(engine, image.get()).filter(keeper -> keepers.contains(keeper.name())).isPresent();
+            found.put(address.toString(), isKept ? KEPT : NOT_KEPT);
+        }
+        return Values.textEntries(found);
+    }
+
+    /**
+     * Brings the current images of some of the services to the node and protects them from pruning. Then releases the images that
+     * none of the services has or could be rolled back to.
+     *
+     * @return why images were not kept; one registry's refusal does not leave the other services without theirs
+     */
+    List<RemoteException> keep(ApplyContext context, Address node, List<Address> selected) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.api(context, node);
+        // Keepers are listed before services, so that one which another step creates meanwhile is not taken for obsolete.
+        Map<String, ImageName> obsolete = ImageKeeper.imagesByName(engine);
+        Map<String, ImageName> existing = Map.copyOf(obsolete);
+        List<SwarmService> running = Managers.execute(context, SwarmService::list);
+        Set<String> names = addresses().stream().map(ObjectNames::dockerName).collect(Collectors.toSet());
+        Set<ImageName> needed = Stream.concat(
+                        running.stream(),
+                        Managers.execute(context, manager -> KeptRelease.allServices(manager, context.ownership())).stream())
+                .filter(service -> names.contains(service.name()))
+                .map(service -> new ImageName(service.image()))
+                .collect(Collectors.toSet());
+        obsolete.values().removeAll(needed);
+
+        List<RemoteException> failures = new ArrayList<>();
+        for (Address address : selected) {
+            Optional<ImageName> image = imageFor(
+                    engine, running.stream().filter(service -> service.name().equals(ObjectNames.dockerName(address))).findFirst());
+            try {
+                if (image.isPresent()) {
+                    ImageDelivery.to(context, node, image.get(), !registryAuth.get(address.toString()).equals(Values.bool(false)));
+                    obsolete.putAll(ImageKeeper.renew(engine, image.get(), existing));
+                }
+            } catch (RemoteException e) {
+                if (e.retryable() && !(e instanceof EngineError)) {
+                    throw e;
+                }
+                failures.add(new RemoteException(
+                                node.label() + " cannot keep the image of " + address + ": " + ErrorText.of(e), /* retryable= */ false)
+                        .advising(e.nextSteps()));
+            }
+        }
+        ImageKeeper.remove(engine, obsolete.keySet());
+        return failures;
+    }
+
+    /** Returns a service's image, unless the service does not exist or excludes the engine's platform. The node may have yet to join. */
+    private static Optional<ImageName> imageFor(EngineReader engine, Optional<SwarmService> service)
+            throws RemoteException, InterruptedException {
+        List<String> platform = List.of(engine.info().platform().split("/", -1));
+        ObjectNode node = EngineJson.object();
+        node.withObject("/Description/Platform").put("OS", platform.getFirst()).put("Architecture", platform.getLast());
+        return service.filter(found -> Placement.of(found).allowsPlatformOf(new NodeView(node)))
+                .map(found -> new ImageName(found.image()));
+    }
+}
