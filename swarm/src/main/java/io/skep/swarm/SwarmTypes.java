@@ -1,7 +1,5 @@
 package io.skep.swarm;
 
-import io.skep.swarm.service.image.KeepServiceImage;
-import io.skep.swarm.service.image.NodeImagesType;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
@@ -57,7 +55,9 @@ import io.skep.swarm.service.database.InitializedDatabases;
 import io.skep.swarm.service.database.SecondServers;
 import io.skep.swarm.service.hold.HoldRules;
 import io.skep.swarm.service.image.ImagesBeforeRollouts;
+import io.skep.swarm.service.image.KeepServiceImage;
 import io.skep.swarm.service.image.MovingTags;
+import io.skep.swarm.service.image.NodeImagesType;
 import io.skep.swarm.service.image.StaleCredentials;
 import io.skep.swarm.service.release.ReleaseRules;
 import io.skep.swarm.service.rules.CertificateLimits;
@@ -135,8 +135,14 @@ public final class SwarmTypes {
                 new DeclaredVolumeType(timers, moveSetup),
                 new ImageType(builderSetup, teardown),
                 new NodeImagesType(teardown),
-                
-                new ServiceType((service, plan) -> Stream.of(HoldTask.plan(service, plan), KeepTaskFiles.plan(service, plan), ImagesBeforeRollouts.plan(service, plan)).<Step>flatMap(List::stream).toList(), KeepServiceImage::plan));
+                new ServiceType(
+                        (service, plan) -> Stream.of(
+                                        HoldTask.plan(service, plan),
+                                        KeepTaskFiles.plan(service, plan),
+                                        ImagesBeforeRollouts.plan(service, plan))
+                                .<Step>flatMap(List::stream)
+                                .toList(),
+                        KeepServiceImage::plan));
     }
 
     /**
@@ -220,7 +226,6 @@ public final class SwarmTypes {
                 new DistinctSubnets(),
                 new SubnetCapacity(),
                 new BuildsBeforeDisruptions(),
-                
                 new BindSourcesAroundServices(),
                 new MissingBindSources());
     }
@@ -232,7 +237,6 @@ public final class SwarmTypes {
                 TaskLocations.SURVEY,
                 MovingTags.SURVEY,
                 InitializedDatabases.SURVEY,
-                
                 ImagesBeforeRollouts.SURVEY,
                 StaleCredentials.SURVEY,
                 StrandedCopies.SURVEY,

@@ -72,7 +72,6 @@ class HostLifecycleTest {
                         Address.of("swarm_firewall", "old"),
                         Address.of("node", "old"),
                         Address.of("node_images", "old"),
-                        
                         Address.of("login", "old"),
                         Address.of("prune", "old"),
                         Address.of("job_timers", "old"),

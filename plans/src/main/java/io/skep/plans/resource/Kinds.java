@@ -33,7 +33,7 @@ public final class Kinds {
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
     public static final String IMAGE = "image";
-    
+
     public static final String NODE_IMAGES = "node_images";
     public static final String SERVICE = "service";
     public static final String JOB_TIMERS = "job_timers";
@@ -54,13 +54,7 @@ public final class Kinds {
     public static final String RESOURCE = "resource";
 
     private static final Set<String> OWN_WITH_UNDERSCORE = Set.of(
-            LEGACY_SWARM,
-            JOB_TIMERS,
-            CLOUD_INIT,
-            CONFIG_NETWORK,
-            NODE_IMAGES,
-            SWARM_FIREWALL,
-            "firewall_member");
+            LEGACY_SWARM, JOB_TIMERS, CLOUD_INIT, CONFIG_NETWORK, NODE_IMAGES, SWARM_FIREWALL, "firewall_member");
 
     private Kinds() {}
 

@@ -73,20 +73,6 @@ public final class PlanWarnings {
                             + " warning gives.")
             .outsidePlans();
 
-    public static final WarningType ARCHIVES_LEFT_OUT = WarningType.hazard(
-                    Risk.OUTAGE,
-                    "archives-left-out",
-                    "Image archives are left out",
-                    "The plan rolls out a service whose image is preloaded, but does not load the archives on"
-                            + " some engines. Either `-target` or `-exclude` leaves those engines out, or skep cannot reach"
-                            + " them, even if the plan starts their hosts. Tasks there may fail to start, or keep an old"
-                            + " image even after a later load.",
-                    "Include those nodes in the plan, or start their hosts with `skep start` first. If you have"
-                            + " already applied such a plan, apply again to load the archives, and then raise the service's"
-                            + " `force_update`.")
-            .outsidePlans()
-            .leaving("Image archives were not loaded on all engines. Run `skep apply` again.");
-
     public static final WarningType HOST_SILENT = WarningType.hazard(
                     Risk.OUTAGE,
                     "host-silent",

@@ -6,6 +6,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.NestedBlockType;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
@@ -39,7 +40,12 @@ public final class EngineBlock implements BlockType {
     public static final Schema HOST_BLOCK_SCHEMA = settingsWith(PROFILE);
 
     /** The schema of the resource. */
-    static final Schema RESOURCE_SCHEMA = settingsWith(RUNNING);
+    static final Schema RESOURCE_SCHEMA = settingsWith(
+            RUNNING,
+            optional(
+                    RebuiltTags.ATTRIBUTE,
+                    new Type.MapOf(new Type.Text(), /* shared= */ true),
+                    "The name under which services run each tag of a rebuilt archive."));
 
     /** The block inside a host. */
     public static final NestedBlockType IN_HOST = new NestedBlockType() {
@@ -86,9 +92,9 @@ public final class EngineBlock implements BlockType {
                 .forEach(field -> block.checkKnown(prefix + field, Attribute.Need.TO_PLAN));
     }
 
-    private static Schema settingsWith(Attribute attribute) {
+    private static Schema settingsWith(Attribute... more) {
         List<Attribute> attributes = new ArrayList<>(EngineSpec.SCHEMA.attributes());
-        attributes.add(attribute);
+        attributes.addAll(List.of(more));
         return new Schema(attributes, EngineSpec.SCHEMA.blocks());
     }
 

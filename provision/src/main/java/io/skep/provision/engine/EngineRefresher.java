@@ -141,8 +141,8 @@ record EngineRefresher(
                 .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
                 .overlaidWith(new LoadedArchives(
                                 context.directory(),
-                                requested.preload().known(),
-                                stored.preload().known(),
+                                target.spec(),
+                                target.stored().orElse(Entries.NONE),
                                 EngineOutputs.of(target.outputs()).loadedArchives())
                         .observe(host, status))
                 .with(

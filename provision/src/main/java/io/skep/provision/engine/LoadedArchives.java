@@ -1,6 +1,7 @@
 package io.skep.provision.engine;
 
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
@@ -16,16 +17,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * Observes which of its archives an engine has loaded.
  *
- * @param requested the archives in the configuration
- * @param stored the archives in the state
  * @param loadedIds the content IDs of the archives when they were last loaded
  */
-record LoadedArchives(Path directory, List<String> requested, List<String> stored, List<String> loadedIds) {
+record LoadedArchives(Path directory, Entries requestedSpec, Entries storedSpec, List<String> loadedIds) {
 
     private sealed interface Status {
         record Loaded() implements Status {}
@@ -38,11 +40,16 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
 
     /** Returns the attributes {@link EngineSpec#PRELOAD} and {@link EngineSpec#CHANGED_ARCHIVES}. */
     Entries observe(ReadOnlyConnection host, EngineStatus engine) throws RemoteException, InterruptedException {
+        List<String> requested = EngineSpec.of(requestedSpec).preload().known();
         if (requested.isEmpty()) {
             return Entries.NONE;
         }
         if (engine.daemon().isEmpty()) {
-            return Entries.NONE.with(EngineSpec.PRELOAD, Values.texts(stored));
+            return Entries.NONE
+                    .with(
+                            EngineSpec.PRELOAD,
+                            Values.texts(EngineSpec.of(storedSpec).preload().known()))
+                    .with(RebuiltTags.ATTRIBUTE, presentBuilds(RebuiltTags.in(storedSpec)::containsValue));
         }
         PresentImages images = PresentImages.read(host.prefetch(List.of(PresentImages.COMMAND), List.of()), engine);
         List<String> loaded = new ArrayList<>();
@@ -61,7 +68,19 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
         }
         return Entries.NONE
                 .with(EngineSpec.PRELOAD, Values.texts(loaded))
+                .with(RebuiltTags.ATTRIBUTE, presentBuilds(images.tags()::containsKey))
                 .with(EngineSpec.CHANGED_ARCHIVES, changed.entries().isEmpty() ? Value.NOTHING : changed);
+    }
+
+    /** Returns the build of each rebuilt tag that the engine has: the requested one, or else the stored one. */
+    private Value presentBuilds(Predicate<String> isPresent) {
+        SortedMap<String, String> found = new TreeMap<>();
+        for (Entries spec : List.of(storedSpec, requestedSpec)) {
+            RebuiltTags.in(spec).entrySet().stream()
+                    .filter(build -> isPresent.test(build.getValue()))
+                    .forEach(build -> found.put(build.getKey(), build.getValue()));
+        }
+        return found.isEmpty() ? Value.NOTHING : Values.textEntries(found);
     }
 
     /** Returns the differences with the changed archives marked in that of the preload, because a plan shows one for each path. */
@@ -101,6 +120,7 @@ record LoadedArchives(Path directory, List<String> requested, List<String> store
      */
     private Status statusOf(String archive, ReadOnlyConnection host, PresentImages images, Set<String> overridden)
             throws RemoteException, InterruptedException {
+        List<String> stored = EngineSpec.of(storedSpec).preload().known();
         if (!LocalFile.exists(directory, archive)) {
             return stored.contains(archive) ? new Status.Loaded() : new Status.Missing();
         }

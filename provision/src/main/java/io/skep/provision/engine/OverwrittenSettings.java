@@ -5,6 +5,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -34,6 +35,7 @@ public final class OverwrittenSettings {
             EngineSpec.HELD,
             EngineSpec.INTERRUPTED_CHANGE,
             EngineSpec.PRELOAD,
+            RebuiltTags.ATTRIBUTE,
             EngineSpec.USERS,
             EngineSpec.PATCH_LEVEL);
 

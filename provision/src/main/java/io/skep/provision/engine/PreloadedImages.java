@@ -3,6 +3,7 @@ package io.skep.provision.engine;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
@@ -83,7 +84,9 @@ public final class PreloadedImages {
         Entries source = Entries.NONE
                 .with(EngineSpec.PRELOAD, engine.spec().get(EngineSpec.PRELOAD))
                 .with(BundledEngine.BUNDLE_KEY, engine.spec().get(BundledEngine.BUNDLE_KEY));
-        return contentsBySource.computeIfAbsent(source, this::read).statusOf(ImageTag.normalize(image));
+        return contentsBySource
+                .computeIfAbsent(source, this::read)
+                .statusOf(RebuiltTags.original(ImageTag.normalize(image)));
     }
 
     private Contents read(Entries source) {

@@ -133,6 +133,13 @@ public record ImageName(String text) {
         return ApiPath.to("/images", (text + "/json").split("/", -1));
     }
 
+    /** Returns the Engine API path that gives the image another name. */
+    public ApiPath tagPath(ImageName other) {
+        return ApiPath.to("/images", (text + "/tag").split("/", -1))
+                .with("repo", other.repository())
+                .with("tag", other.tag());
+    }
+
     /** Returns the Engine API path that exports the image as an archive. */
     public ApiPath exportPath() {
         return ApiPath.to("/images", (text + "/get").split("/", -1));

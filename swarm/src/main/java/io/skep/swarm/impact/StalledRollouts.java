@@ -1,6 +1,5 @@
 package io.skep.swarm.impact;
 
-import io.skep.swarm.image.build.NodeBuilds;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
@@ -8,6 +7,7 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.image.build.NodeBuilds;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.spec.ServiceSpec;

@@ -20,8 +20,8 @@ public record TaskLocations(SwarmSurvey swarm) {
             Survey.ofChanges(TaskLocations.class, (context, _, changes) -> read(context, changes));
 
     /** The kinds whose changes leave every node in service. */
-    private static final Set<String> OF_WORKLOADS = Set.of(
-            Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG, Kinds.IMAGE, Kinds.NODE_IMAGES);
+    private static final Set<String> OF_WORKLOADS =
+            Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG, Kinds.IMAGE, Kinds.NODE_IMAGES);
 
     private static Optional<TaskLocations> read(ReadContext context, List<Change> changes) throws InterruptedException {
         boolean swarmStays = changes.stream()

@@ -34,6 +34,7 @@ import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.image.build.PruneImages;
+import io.skep.swarm.image.build.RetainArchivedImages;
 import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.service.mount.KeptVolumes;
@@ -77,21 +78,23 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
     private static final String LAST_RUN = "last_run";
 
     private final BiFunction<Address, PlanContext, List<Step>> ahead;
-private final BiFunction<Address, PlanContext, List<Step>> afterRollout;
+    private final BiFunction<Address, PlanContext, List<Step>> afterRollout;
 
-/** Creates a type that leaves anonymous volumes and images to their fate. */
-public ServiceType() {
-this((_, _) -> List.of(), (_, _) -> List.of());
-}
+    /** Creates a type that leaves anonymous volumes and images to their fate. */
+    public ServiceType() {
+        this((_, _) -> List.of(), (_, _) -> List.of());
+    }
 
-/** Creates a type with the functions that plan the steps for a service's files and images, before and after its rollout. */
-public ServiceType(BiFunction<Address, PlanContext, List<Step>> ahead, BiFunction<Address, PlanContext, List<Step>> afterRollout) {
-super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
-this.ahead = ahead;
-this.afterRollout = afterRollout;
-}
+    /** Creates a type with the functions that plan the steps for a service's files and images, before and after its rollout. */
+    public ServiceType(
+            BiFunction<Address, PlanContext, List<Step>> ahead,
+            BiFunction<Address, PlanContext, List<Step>> afterRollout) {
+        super(Kinds.SERVICE, ServiceSchema.SCHEMA, SwarmService.ID);
+        this.ahead = ahead;
+        this.afterRollout = afterRollout;
+    }
 
-/** Returns the block type for {@code service "name" { ... }}. */
+    /** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
                 new ServiceType(), ServiceType::references, ServiceValidator::validate, ServiceDocument::normalize);
@@ -319,15 +322,15 @@ this.afterRollout = afterRollout;
     public List<Step> createSteps(Change.Create create, PlanContext context) {
         List<Step> steps = new ArrayList<>();
         AwaitDependencies.plan(create.address(), create.after(), context).ifPresent(steps::add);
-steps.add(new CreateService(create.address(), IgnoredFields.forCreate(create, context)));
-if (!isScheduled(create.after())) {
-steps.add(new ConvergeService(create.address(), create.after()));
-}
-steps.addAll(afterRollout.apply(create.address(), context));
-return steps;
-}
+        steps.add(new CreateService(create.address(), IgnoredFields.forCreate(create, context)));
+        if (!isScheduled(create.after())) {
+            steps.add(new ConvergeService(create.address(), create.after()));
+        }
+        steps.addAll(afterRollout.apply(create.address(), context));
+        return steps;
+    }
 
-private static boolean isScheduled(Entries spec) {
+    private static boolean isScheduled(Entries spec) {
         return ServiceSpec.of(spec).schedule().isPresent();
     }
 
@@ -347,6 +350,7 @@ private static boolean isScheduled(Entries spec) {
         if (ServiceSpec.of(after).mode().isJob() || ServiceUpdate.replacesTasks(update)) {
             AwaitDependencies.plan(address, after, context).ifPresent(steps::add);
         }
+        NameFirstImage.before(update, context).ifPresent(steps::add);
         Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
         steps.add(new UpdateService(
                 address,
@@ -361,7 +365,8 @@ private static boolean isScheduled(Entries spec) {
                             : new ConvergeService(address, awaited));
         }
         steps.addAll(afterRollout.apply(address, context));
-if (ImageType.isUsedBy(after)) {
+        RetainArchivedImages.after(update, context).ifPresent(steps::add);
+        if (ImageType.isUsedBy(after)) {
             steps.add(new PruneImages(
                     address, Entries.NONE.with("image", ServiceSpec.of(after).rawImage())));
         }
@@ -400,7 +405,9 @@ if (ImageType.isUsedBy(after)) {
                 Map.entry("LiftHold", LiftHold.class),
                 Map.entry("MarkRollback", MarkRollback.class),
                 Map.entry("RollBackService", RollBackService.class),
+                Map.entry("NameFirstImage", NameFirstImage.class),
                 Map.entry("PruneImages", PruneImages.class),
+                Map.entry("RetainArchivedImages", RetainArchivedImages.class),
                 Map.entry("CheckServiceImage", BringImage.class),
                 Map.entry("RemoveService", RemoveService.class));
     }

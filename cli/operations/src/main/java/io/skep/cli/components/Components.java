@@ -3,7 +3,6 @@ package io.skep.cli.components;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.connection.SshHostConnections;
 import io.skep.cli.exposure.DeniedPortCheck;
-import io.skep.cli.preload.BypassedArchives;
 import io.skep.cli.preload.UnsupportedNodes;
 import io.skep.cli.simulation.RoutingConnections;
 import io.skep.cli.simulation.SimulatedConnections;
@@ -138,7 +137,7 @@ public record Components(
         rules.addAll(HostRules.all());
         rules.addAll(ProvisionTypes.rules());
         rules.addAll(SwarmTypes.rules());
-        rules.add(new BypassedArchives());
+
         rules.add(new UnsupportedNodes());
         rules.add(new DeniedPortCheck());
         rules.add(new HooksBeforeUse());
@@ -151,7 +150,7 @@ public record Components(
         surveys.addAll(HostRules.surveys());
         surveys.addAll(ProvisionTypes.surveys());
         surveys.addAll(SwarmTypes.surveys());
-        surveys.add(BypassedArchives.SURVEY);
+
         surveys.add(UnsupportedNodes.SURVEY);
         surveys.add(DeniedPortCheck.SURVEY);
 

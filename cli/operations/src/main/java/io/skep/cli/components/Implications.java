@@ -9,6 +9,7 @@ import io.skep.drivers.rules.ImpliedHostImports;
 import io.skep.plans.core.config.Implication;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.provision.engine.EngineCertificates;
+import io.skep.provision.engine.RebuiltArchives;
 import io.skep.provision.firewall.FirewallBlock;
 import io.skep.provision.firewall.UnitOpenings;
 import io.skep.provision.setting.HostSettings;
@@ -57,7 +58,6 @@ final class Implications {
             editing(ConfigNetworks::applyDefaults),
             editing(SwarmBlock::applyDefaultLogging),
             editing(ImagePlacement::applyTo),
-            
 
             // Timers run on hosts, but are about services.
             editing(resources -> PruneType.addTo(resources, ServiceType.names(resources))),
@@ -65,6 +65,7 @@ final class Implications {
 
     /** What only a plan can add. The firewalls come before the tunnels, whose addresses are no member's. The volumes come last, so that they cover every mount. */
     static final List<PlannedImplication> PLANNED = List.of(
+            new RebuiltArchives(),
             new HeldReleases(),
             new ImpliedSwarmFirewalls(),
             new ImpliedCaRotation(),

@@ -1,6 +1,5 @@
 package io.skep.cli.context;
 
-import io.skep.swarm.service.image.ImagePlacement;
 import io.skep.cli.components.Components;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.VariableInput;
@@ -16,6 +15,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.TopologyWarnings;
+import io.skep.swarm.service.image.ImagePlacement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -5,26 +5,6 @@ import io.skep.plans.warning.WarningType;
 
 /** The warnings that commands raise about their own work. */
 public final class CommandWarnings {
-    public static final WarningType PRELOADED_IMAGE_OVERRIDDEN = WarningType.notice(
-            "preloaded-image-overridden",
-            "Registry overrides an archive",
-            "Docker pulls a tag for each new task, even on a node that has it, so a registry's image has"
-                    + " replaced the archive's. skep queries no registry for this, so it sees it only in the first"
-                    + " plan after such a pull, which loads the archive again. The containerd image store keeps no"
-                    + " trace of a pull, so there any replacement of a loaded tag counts as one. It may also fail to"
-                    + " describe a pulled image, so even one that is identical to the archive's can cause the"
-                    + " warning and the load.",
-            "Give the archive's image a tag that no registry has, and a new tag for each build. To run"
-                    + " the registry's image, set `resolve_image = \"always\"`, or write its digest after the tag.");
-
-    public static final WarningType PRELOADED_IMAGE_UNUSED = WarningType.notice(
-            "preloaded-image-unused",
-            "Preloaded image is not used",
-            "The plan loads a new image under the tag of a service that is pinned to a digest. The"
-                    + " service keeps that digest, even with `force_update` or `-replace`.",
-            "Give the archive's image a tag that no registry has, and a new tag for each build. Or push"
-                    + " the image to the registry, and let the service resolve it there.");
-
     public static final WarningType BUNDLE_IMAGE_UNKNOWN = WarningType.notice(
                     "bundle-image-unknown",
                     "Image is missing from the bundle",

@@ -101,20 +101,24 @@ class StoredProjectsTest {
     }
 
     /** The project has a built, a preloaded and a kept image. Its saved plan releases {@code shop/web:2}. */
-@Test
-void the_image_resources_of_0_7_0_become_one_for_each_node() throws Exception {
-Path directory = Tar.extract(Path.of("src/test/resources/formats/images-0.7.0.tar.gz"), "shop", target);
-Project project = new Project(directory, Files.getLastModifiedTime(directory.resolve("saved.plan")).toInstant().plusSeconds(3600));
+    @Test
+    void the_image_resources_of_0_7_0_become_one_for_each_node() throws Exception {
+        Path directory = Tar.extract(Path.of("src/test/resources/formats/images-0.7.0.tar.gz"), "shop", target);
+        Project project = new Project(
+                directory,
+                Files.getLastModifiedTime(directory.resolve("saved.plan"))
+                        .toInstant()
+                        .plusSeconds(3600));
 
-assertThat(project.run("state", "list").lines().filter(address -> address.contains("_images.")))
-.containsExactly("node_images.all[\"m\"]", "node_images.all[\"w\"]");
-assertThat(project.run("state", "show", "node_images.all[\"m\"]")).contains("image.app", "service.web");
-assertThat(project.run("apply", "saved.plan")).doesNotContain("service api", "service app");
-project.assertEmptyPlanAfterUpgrade();
-}
+        assertThat(project.run("state", "list").lines().filter(address -> address.contains("_images.")))
+                .containsExactly("node_images.all[\"m\"]", "node_images.all[\"w\"]");
+        assertThat(project.run("state", "show", "node_images.all[\"m\"]")).contains("image.app", "service.web");
+        assertThat(project.run("apply", "saved.plan")).doesNotContain("service api", "service app");
+        project.assertEmptyPlanAfterUpgrade();
+    }
 
-@Test
-void a_saved_plan_of_format_10_keeps_its_consent() throws Exception {
+    @Test
+    void a_saved_plan_of_format_10_keeps_its_consent() throws Exception {
         Project project = new Project(target);
         Files.copy(Path.of("src/test/resources/formats/plan-10.json"), project.file("next.plan"));
 
@@ -260,7 +264,10 @@ void a_saved_plan_of_format_10_keeps_its_consent() throws Exception {
 
     /** The empty plan shows that the state holds nothing else. */
     private static void assertDeployed(Release release, Project project) throws IOException {
-        assertThat(project.run("state", "list").lines()).containsAll(release.lines("addresses").stream().map(address -> address.replace("kept_images.", "node_images.")).toList());
+        assertThat(project.run("state", "list").lines())
+                .containsAll(release.lines("addresses").stream()
+                        .map(address -> address.replace("kept_images.", "node_images."))
+                        .toList());
         project.assertEmptyPlanAfterUpgrade();
     }
 }

@@ -1,14 +1,14 @@
 package io.skep.plans.core.format;
 
-import tools.jackson.databind.node.ArrayNode;
 import java.util.HashMap;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Merges each {@code kept_images} resource of releases up to 0.7.0 into the {@code node_images} resource of its host. */
 public final class KeptImagesMigration {
@@ -40,15 +40,19 @@ public final class KeptImagesMigration {
         Map<String, JsonNode> changes = new HashMap<>();
         plan.path("changes").forEach(change -> changes.put(addressOf(change), change));
         merge(plan.path("wanted"));
-        for (String old : changes.keySet().stream().filter(address -> address.startsWith(OLD)).toList()) {
+        for (String old : changes.keySet().stream()
+                .filter(address -> address.startsWith(OLD))
+                .toList()) {
             String merged = renamed(old);
             JsonNode other = changes.get(merged);
             if (other != null) {
                 boolean stays = plan.path("wanted").has(merged);
                 boolean oldWins = other.has("no-op") || (stays && other.has("delete"));
-                boolean dropsOld = stays && changes.get(old).has("delete");
+                boolean dropsOld =
+                        stays && Objects.requireNonNull(changes.get(old)).has("delete");
                 String loser = oldWins && !dropsOld ? merged : old;
-                plan.withArrayProperty("changes").removeIf(change -> addressOf(change).equals(loser));
+                plan.withArrayProperty("changes")
+                        .removeIf(change -> addressOf(change).equals(loser));
                 if (Objects.requireNonNull(changes.get(loser)).has("delete")) {
                     removeSteps(plan, loser);
                 }
@@ -65,9 +69,12 @@ public final class KeptImagesMigration {
     }
 
     private static void removeSteps(ObjectNode plan, String address) {
-        plan.withArrayProperty("steps").removeIf(planned -> planned.path("id").asString("").startsWith(address + "/"));
+        plan.withArrayProperty("steps")
+                .removeIf(planned -> planned.path("id").asString("").startsWith(address + "/"));
         for (JsonNode planned : plan.path("steps")) {
-            ((ObjectNode) planned).withArrayProperty("after").removeIf(id -> id.asString("").startsWith(address + "/"));
+            ((ObjectNode) planned)
+                    .withArrayProperty("after")
+                    .removeIf(id -> id.asString("").startsWith(address + "/"));
         }
     }
 
@@ -80,8 +87,10 @@ public final class KeptImagesMigration {
         });
         // A step that knew only the built images would release the kept ones.
         if (step.path("CopyImages") instanceof ObjectNode copy
-                && plan.path("wanted").path(copy.path("address").asString("")).path("spec") instanceof ObjectNode wanted) {
-            wanted.properties().forEach(field -> copy.withObjectProperty("spec").putIfAbsent(field.getKey(), field.getValue()));
+                && plan.path("wanted").path(copy.path("address").asString("")).path("spec")
+                        instanceof ObjectNode wanted) {
+            wanted.properties()
+                    .forEach(field -> copy.withObjectProperty("spec").putIfAbsent(field.getKey(), field.getValue()));
         }
     }
 
@@ -89,7 +98,9 @@ public final class KeptImagesMigration {
         if (!(byAddress instanceof ObjectNode resources)) {
             return;
         }
-        for (String old : resources.propertyNames().stream().filter(address -> address.startsWith(OLD)).toList()) {
+        for (String old : resources.propertyNames().stream()
+                .filter(address -> address.startsWith(OLD))
+                .toList()) {
             ObjectNode kept = (ObjectNode) resources.remove(old);
             removeNeed(kept, renamed(old));
             if (resources.putIfAbsent(renamed(old), kept) instanceof ObjectNode built) {

@@ -1,11 +1,11 @@
 package io.skep.plans.core.plan;
 
-import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.core.format.ChecksummedDocument;
 import io.skep.plans.core.format.FormatMigration;
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
@@ -151,7 +151,7 @@ public final class PlanFile {
     private static void addRefusals(ObjectNode plan) {
         replaceWarningsOfStoredSecrets(plan);
         MarkedUpdates.moveToRecords(plan);
-KeptImagesMigration.ofPlan(plan);
+        KeptImagesMigration.ofPlan(plan);
         if (plan.path("terms") instanceof ObjectNode metadata) {
             metadata.putNull("commit");
         }

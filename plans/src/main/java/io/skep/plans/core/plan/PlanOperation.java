@@ -27,6 +27,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.readings.RememberingHosts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.UnknownField;
 import io.skep.plans.schema.UnknownFieldException;
 import io.skep.plans.text.Wording;
@@ -237,7 +238,8 @@ public final class PlanOperation {
         // then needs to know which services use a preloaded image.
         boolean mayOmitLoads = options.isPartial()
                 || refresh.observed().entrySet().stream()
-                        .anyMatch(found -> UnreachableArchives.isUnreachableEngine(found.getKey(), found.getValue()));
+                        .anyMatch(found ->
+                                found.getKey().is(Kinds.ENGINE) && found.getValue() instanceof Observed.Unreachable);
         return mayOmitLoads && options.mode() == PlanOptions.Mode.NORMAL
                 ? withPreloadedServices(refresh, topology, moved)
                 : refresh;

@@ -214,7 +214,7 @@ public final class Planner {
         SortedMap<Address, List<Diagnostic>> failedConditions = new TreeMap<>();
         Optional<Plan> plan = options.isStateOnly()
                 ? Optional.of(buildStateOnlyPlan(topology, moves, draft, diagnostics))
-                : buildPlan(topology, moves, draft, surveys, diagnostics, failedConditions);
+                : buildPlan(topology, moves, draft, diagnostics, failedConditions);
         return new PlanResult(
                 plan.filter(_ -> !diagnostics.hasErrors()),
                 diagnostics,
@@ -252,7 +252,6 @@ public final class Planner {
             Topology topology,
             MovedResources moves,
             PlanDraft draft,
-            SurveyResults surveys,
             Diagnostics diagnostics,
             SortedMap<Address, List<Diagnostic>> failedConditions) {
         PlanInputs inputs = draft.inputs();
@@ -263,8 +262,6 @@ public final class Planner {
         DefaultPlanContext context = draft.context();
         Omissions omissions = draft.omissions();
         draft.hazards(omissions).forEach(diagnostics::add);
-        UnreachableArchives.warning(inputs, context, selectedChanges, PreloadedServices.among(surveys))
-                .ifPresent(diagnostics::add);
         List<PlannedStep> steps = planSteps(inputs, context, selectedChanges, diagnostics);
         StateUpdates stateUpdates = new StateUpdates(inputs, selected);
         List<JournalEntry> entries = new ArrayList<>(moves.entries());

@@ -1,10 +1,10 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptedLines;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.FormatMigration;
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.format.NewerFormatException;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.state.JournalEntry;

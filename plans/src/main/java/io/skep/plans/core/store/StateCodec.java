@@ -1,11 +1,11 @@
 package io.skep.plans.core.store;
 
-import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.encryption.EncryptionContext;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.format.ChecksummedDocument;
 import io.skep.plans.core.format.DigestIndex;
 import io.skep.plans.core.format.FormatMigration;
+import io.skep.plans.core.format.KeptImagesMigration;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
@@ -89,12 +89,12 @@ public final class StateCodec {
     }
 
     /** Migrates a state from format 2, which held no releases and had two resources for a node's images. */
-private static void addReleases(ObjectNode state) {
-KeptImagesMigration.ofState(state);
-state.putObject("releases");
-}
+    private static void addReleases(ObjectNode state) {
+        KeptImagesMigration.ofState(state);
+        state.putObject("releases");
+    }
 
-/** Migrates the record of a run from format 2, which held no images. */
+    /** Migrates the record of a run from format 2, which held no images. */
     private static void addImages(ObjectNode run) {
         for (JsonNode change : run.path("changes")) {
             if (change instanceof ObjectNode fields) {

@@ -16,7 +16,8 @@ public record EngineOutputs(
         Optional<String> version,
         @Named(EngineOutputs.ROLLBACK_REASON) Optional<String> rollbackReason,
         @Named(EngineOutputs.PREVIOUS_VERSION) Optional<String> previousVersion,
-        List<String> loadedArchives) {
+        List<String> loadedArchives,
+        List<String> replacedTags) {
 
     public static final List<String> NAMES =
             List.of("version", "api_version", "architecture", "os", "kernel", "ip_vs", "docker_socket");

@@ -37,17 +37,6 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     public static final Command COMMAND = Command.readOnly(
             "docker", "image", "ls", "--all", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
-    /** Lists each image's ID with the {@code repository@digest} under which a registry has it, if any. */
-    public static final Command DIGESTS = Command.readOnly(
-            "docker",
-            "image",
-            "ls",
-            "--all",
-            "--digests",
-            "--no-trunc",
-            "--format",
-            "{{.ID}} {{.Repository}}@{{.Digest}}");
-
     /** What the IDs in archives stand for. An ID is a digest, so a large archive is read once for all hosts. */
     private static final Map<String, Map<String, ImageContent>> ARCHIVE_CONTENTS = new ConcurrentHashMap<>();
 
@@ -90,7 +79,7 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     }
 
     /** Returns the images of the archive that are not present under all of their tags. */
-    public List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
+    private List<ImageArchive.Image> missingImages(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
             throws IOException, RemoteException, InterruptedException {
         List<ImageArchive.Image> images = expectedImages(file, overridden).stream()
                 .filter(image -> !hasIdOf(image))
@@ -119,6 +108,19 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
             }
         }
         return missing;
+    }
+
+    /** Returns the archive's tags that have another image here. */
+    public List<String> replacedTags(ReadOnlyConnection host, LocalFile file, Set<String> overridden)
+            throws IOException, RemoteException, InterruptedException {
+        List<String> replaced = new ArrayList<>();
+        for (ImageArchive.Image image : missingImages(host, file, overridden)) {
+            image.tags().stream()
+                    .map(ImageTag::normalize)
+                    .filter(tag -> tags.containsKey(tag) && !image.id().equals(tags.get(tag)))
+                    .forEach(replaced::add);
+        }
+        return replaced;
     }
 
     /** An image that loses all its tags may be pruned, so it is not expected. */

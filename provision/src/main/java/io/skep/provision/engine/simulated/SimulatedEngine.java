@@ -344,10 +344,13 @@ public final class SimulatedEngine {
     }
 
     private Optional<CommandResult> handleImageCommand(Command command) {
-        boolean listsDigests = command.line().equals(PresentImages.DIGESTS.line());
-        if (listsDigests || command.line().equals(PresentImages.COMMAND.line())) {
+        if (command.line().startsWith("docker tag ")) {
+            String[] words = command.line().split(" ", -1);
+            images.put(words[3], images.getOrDefault(words[2], words[2]));
+            return Optional.of(SUCCESS);
+        }
+        if (command.line().equals(PresentImages.COMMAND.line())) {
             String output = images.entrySet().stream()
-                    .filter(image -> image.getKey().contains("@") == listsDigests)
                     .map(image -> image.getValue() + " " + image.getKey() + "\n")
                     .collect(Collectors.joining());
             return Optional.of(isRunning() ? new CommandResult(0, output, "") : FAILURE);

@@ -2,6 +2,7 @@ package io.skep.provision.engine.spec;
 
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.Schema;
@@ -54,6 +55,7 @@ public record EngineSpec(
         @Named("options") PartlyKnown<KnownOptions> knownOptions,
         MaybeKnown<String> hardening,
         PartlyKnown<List<String>> preload,
+
         PartlyKnown<List<String>> users,
 
         @Named("rootless") MaybeKnown<String> rootlessUser,
@@ -108,6 +110,7 @@ public record EngineSpec(
     private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
             VERSION,
             PRELOAD,
+            RebuiltTags.ATTRIBUTE,
             USERS,
             ROOTLESS,
             RUNNING,

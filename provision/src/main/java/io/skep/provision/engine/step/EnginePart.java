@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Observed;
@@ -64,7 +65,7 @@ public enum EnginePart {
             case EngineSpec.PATCH_LEVEL -> SYSTEM;
             case EngineSpec.RESTARTS_FOR -> HOST_SETTINGS;
             case EngineSpec.ON_DESTROY, EngineSpec.REBOOT -> STATE_ONLY;
-            case EngineSpec.PRELOAD -> IMAGES;
+            case EngineSpec.PRELOAD, RebuiltTags.ATTRIBUTE -> IMAGES;
             case EngineSpec.USERS -> USERS;
             default -> SETTINGS;
         };

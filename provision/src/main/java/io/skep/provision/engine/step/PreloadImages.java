@@ -3,11 +3,13 @@ package io.skep.provision.engine.step;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ImageArchive;
@@ -26,8 +28,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -59,15 +64,40 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 throw cannotPreload(host, archive, e);
             }
         }
+        EngineOutputs before = EngineOutputs.of(context.outputs(address));
+        SortedSet<String> replaced = new TreeSet<>(before.replacedTags());
         for (String archive : archives) {
             try (LocalFile file = LocalFile.open(context.directory(), archive)) {
-                load(host, file, overridden.in(archive));
+                boolean isNew = !before.loadedArchives().contains(file.images().contentId());
+                boolean servesSwarm = !context.outputs(address.node()).equals(Entries.NONE);
+                replaced.addAll(load(host, file, overridden.in(archive), /* keepsFirst= */ isNew && servesSwarm));
                 loaded.add(file.images().contentId());
             } catch (IOException e) {
                 throw cannotPreload(host, archive, e);
             }
         }
-        return Entries.NONE.with(EngineOutputs.LOADED_ARCHIVES, Values.texts(loaded));
+        for (Map.Entry<String, String> build : RebuiltTags.in(spec).entrySet()) {
+            tag(host, build.getKey(), build.getValue());
+        }
+        if (!RebuiltTags.in(spec)
+                .keySet()
+                .containsAll(replaced.stream()
+                        .filter(tag -> !before.replacedTags().contains(tag))
+                        .toList())) {
+            context.note("an archive has a new image under an old tag. The next apply rolls it out");
+        }
+        return Entries.NONE
+                .with(EngineOutputs.LOADED_ARCHIVES, Values.texts(loaded))
+                .with(RebuiltTags.REPLACED, replaced.isEmpty() ? Value.NOTHING : Values.texts(List.copyOf(replaced)));
+    }
+
+    private static void tag(EngineHost host, String image, String name) throws RemoteException, InterruptedException {
+        CommandResult result = host.connection().run(Command.mutating("docker", "tag", image, name));
+        if (!result.isSuccess()) {
+            throw new RemoteException(
+                    host.name() + ": cannot tag " + image + " as " + name + ": " + lastLine(result.stderr()),
+                    /* retryable= */ false);
+        }
     }
 
     private static UserError cannotPreload(EngineHost host, String archive, IOException cause) {
@@ -81,8 +111,10 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
      * Uploads and loads one archive, unless the engine already has its images.
      *
      * @param overridden the archive's tags that another archive overrides
+     * @param keepsFirst whether a release may have run the images that lose their tags
+     * @return the tags whose first image is kept
      */
-    private static void load(EngineHost host, LocalFile file, Set<String> overridden)
+    private static List<String> load(EngineHost host, LocalFile file, Set<String> overridden, boolean keepsFirst)
             throws IOException, RemoteException, InterruptedException {
         ImageArchive archive = file.images();
         ReadOnlyConnection snapshot =
@@ -90,9 +122,17 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
         EngineStatus status = EngineStatus.read(snapshot);
         PresentImages before = PresentImages.read(snapshot, status);
         if (before.containsAll(host.connection(), file, overridden)) {
-            return;
+            return List.of();
         }
         file.verify();
+        List<String> replaced = keepsFirst ? before.replacedTags(host.connection(), file, overridden) : List.of();
+        for (String tag : replaced) {
+            if (before.tags().keySet().stream()
+                    .noneMatch(name -> RebuiltTags.isBuild(name)
+                            && RebuiltTags.original(name).equals(tag))) {
+                tag(host, tag, RebuiltTags.ofFirst(tag));
+            }
+        }
         String remotePath = REMOTE_DIRECTORY + "/" + archive.contentId() + ".tar";
         Optional<String> checksum = file.bundleEntry().map(entry -> entry.part().sha256());
         if (checksum.isEmpty() || !UploadedFile.isUploaded(host, remotePath, checksum.get())) {
@@ -119,6 +159,7 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                             + ", but some of its images are still missing",
                     /* retryable= */ false);
         }
+        return replaced;
     }
 
     /** Returns a command that loads an archive and then deletes it, even if loading fails. */

@@ -108,7 +108,7 @@ record ImagePruner(ApplyContext context, EngineApi engine) {
      * store, removing the name only untags an image that an ended task's container still refers to.
      */
     @RequiresEffect(Effect.RemovesObject.class)
-    private void remove(ImageName name) throws RemoteException, InterruptedException {
+    void remove(ImageName name) throws RemoteException, InterruptedException {
         Optional<ImageName> id = ImageView.find(engine, name).map(ImageView::id);
         engine.delete(name.removalPath());
         if (id.isEmpty()

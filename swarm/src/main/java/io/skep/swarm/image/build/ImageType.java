@@ -197,9 +197,8 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             pinned = pinned.overlaidWith(PinnedContext.read(context, desired.spec(), target));
             ImageSpec spec = ImageSpec.of(desired.spec().overlaidWith(pinned));
             expectedPlatform(context, spec, built)
-                    .ifPresent(platform -> NodeBuilds.PlannedPlatforms.of(context)
-                            .byImage()
-                            .put(desired.address(), platform));
+                    .ifPresent(platform ->
+                            NodeBuilds.PlannedPlatforms.of(context).byImage().put(desired.address(), platform));
             List<Diagnostic> diagnostics = new ArrayList<>();
             diagnostics.addAll(missingArchives(context, desired, subject));
             missingBuildKit(context, spec, built, subject).ifPresent(diagnostics::add);

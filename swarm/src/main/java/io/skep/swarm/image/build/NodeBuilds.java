@@ -1,35 +1,35 @@
 package io.skep.swarm.image.build;
 
-import io.skep.plans.schema.SpecReader.Named;
-import io.skep.plans.resource.Address;
 import io.skep.plans.apply.ApplyContext;
-import java.util.ArrayList;
-import java.util.Collection;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
-import java.util.concurrent.ConcurrentHashMap;
-import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.schema.PartlyKnown;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.schema.SpecReader.Named;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.image.transfer.ImageHolders;
-import io.skep.swarm.image.ImageName;
-import io.skep.plans.resource.Kinds;
+import io.skep.swarm.manager.HostEngines;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import io.skep.plans.schema.PartlyKnown;
-import io.skep.plans.core.model.PlanContext;
-import io.skep.swarm.image.Platform;
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.remote.RemoteException;
 import java.util.Set;
 import java.util.SortedMap;
-import io.skep.plans.schema.SpecReader;
 import java.util.TreeMap;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.text.value.Values;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The built images that a node must have, as its {@code node_images} resource lists them. Each map's keys are the addresses of images.
@@ -39,7 +39,9 @@ import io.skep.plans.text.value.Values;
  * @param architectures the architectures to which an image's services are limited; missing or empty if any will do
  */
 public record NodeBuilds(
-        Entries images, @Named("images") PartlyKnown<Map<String, String>> names, Map<String, List<String>> architectures) {
+        Entries images,
+        @Named("images") PartlyKnown<Map<String, String>> names,
+        Map<String, List<String>> architectures) {
 
     public static final String IMAGES = "images";
     public static final String ARCHITECTURES = "architectures";
@@ -76,11 +78,16 @@ public record NodeBuilds(
     /** Returns whether a host may run a service, but lacks its built image because the copy is deferred. */
     public static boolean lacksImageOf(PlanContext context, Address host, Address service, Entries spec) {
         Address images = host.as(Kinds.NODE_IMAGES);
-        Collection<String> copied = of(context.storedSpec(images)).names().known().values();
+        Collection<String> copied =
+                of(context.storedSpec(images)).names().known().values();
         return context.isDeferred(images)
                 && context.dependencies(service).contains(images)
                 && ImageType.isUsedBy(spec)
-                && ImageType.ServiceImage.of(spec).image().known().filter(copied::contains).isEmpty();
+                && ImageType.ServiceImage.of(spec)
+                        .image()
+                        .known()
+                        .filter(copied::contains)
+                        .isEmpty();
     }
 
     /** Returns a host's platform. The host needs no engine yet. */
@@ -98,7 +105,8 @@ public record NodeBuilds(
         List<ImageName> present = new EngineImages(HostEngines.reader(context, node)).built();
         SortedMap<String, String> found = new TreeMap<>();
         for (Map.Entry<String, String> image : names.known().entrySet()) {
-            if (present.contains(new ImageName(image.getValue())) || isKeptOff(image.getKey(), platformOf(context, node))) {
+            if (present.contains(new ImageName(image.getValue()))
+                    || isKeptOff(image.getKey(), platformOf(context, node))) {
                 found.put(image.getKey(), image.getValue());
             }
         }
@@ -106,7 +114,8 @@ public record NodeBuilds(
     }
 
     /** Returns an error for each image that the plan builds for an architecture that the node cannot run. */
-    public List<Diagnostic> checkArchitectures(ReadContext context, Address node) throws RemoteException, InterruptedException {
+    public List<Diagnostic> checkArchitectures(ReadContext context, Address node)
+            throws RemoteException, InterruptedException {
         Platform actual = platformOf(context, node);
         List<Diagnostic> errors = new ArrayList<>();
         for (String image : images.entries().keySet()) {
@@ -123,7 +132,8 @@ public record NodeBuilds(
      * Removes the builds that no service needs any longer from a node, and returns those that it lacks: the current ones, and each
      * earlier one that a service runs or could be rolled back to, if some engine still has it.
      */
-    public List<ImageName> pruneAndFindMissing(ApplyContext context, Address node) throws RemoteException, InterruptedException {
+    public List<ImageName> pruneAndFindMissing(ApplyContext context, Address node)
+            throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, node);
         Platform actual = platformOf(context, node);
         List<ImageName> present = new EngineImages(engine).built();
@@ -135,7 +145,8 @@ public record NodeBuilds(
             if (isKeptOff(key, actual)) {
                 continue;
             } else if (!actual.canRun(image.platform())) {
-                throw new UserError(mismatch(key, image.platform(), node, actual) + ". " + mismatchHint(image.platform(), actual));
+                throw new UserError(
+                        mismatch(key, image.platform(), node, actual) + ". " + mismatchHint(image.platform(), actual));
             }
             ImagePruner.Retained retained = image.previous().isPresent()
                     ? ImagePruner.retained(context, image)
@@ -143,7 +154,10 @@ public record NodeBuilds(
             for (ImageName name : retained.names()) {
                 boolean isMissing = name.equals(current)
                         ? !present.contains(name) || !ImageHolders.isUsable(engine, name, image.platform())
-                        : !present.contains(name) && ImageSearch.run(context, name, image).source().isPresent();
+                        : !present.contains(name)
+                                && ImageSearch.run(context, name, image)
+                                        .source()
+                                        .isPresent();
                 if (isMissing) {
                     missing.add(name);
                 }

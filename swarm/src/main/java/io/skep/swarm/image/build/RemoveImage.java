@@ -1,10 +1,10 @@
 package io.skep.swarm.image.build;
 
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.image.transfer.EngineLocation;

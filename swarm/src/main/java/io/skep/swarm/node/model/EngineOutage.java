@@ -4,6 +4,7 @@ import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.SpecReader;
@@ -31,13 +32,15 @@ public final class EngineOutage {
             "options[\"debug\"]",
             "options[\"live-restore\"]",
             "preload",
+            RebuiltTags.ATTRIBUTE,
             "on_destroy",
             "reboot",
             "held",
             "users");
 
     /** The attributes that do not concern the running engine. Other live settings restart it if it fails to reload them. */
-    private static final List<String> OUTSIDE_DAEMON = List.of("preload", "on_destroy", "reboot", "held", "users");
+    private static final List<String> OUTSIDE_DAEMON =
+            List.of("preload", RebuiltTags.ATTRIBUTE, "on_destroy", "reboot", "held", "users");
 
     private static final String RESTART_DESCRIPTION =
             "which restarts (the node goes out of service and is checked afterward)";

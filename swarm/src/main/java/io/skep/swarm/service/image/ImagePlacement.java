@@ -1,10 +1,5 @@
 package io.skep.swarm.service.image;
 
-import io.skep.swarm.manager.Cluster;
-import io.skep.swarm.image.build.NodeBuilds;
-import java.util.Objects;
-import io.skep.swarm.service.block.ServiceBlock;
-import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
@@ -16,14 +11,19 @@ import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.build.ImageSchema;
 import io.skep.swarm.image.build.ImageType;
+import io.skep.swarm.image.build.NodeBuilds;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.service.block.ServiceBlock;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.placement.NodeAttributes;
 import io.skep.swarm.service.placement.Placement;
+import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -46,49 +46,55 @@ public final class ImagePlacement {
     }
 
     /**
-* Adds the {@code node_images} resources in place, and makes nodes and services depend on those with built images. Removes {@code keep_image} from the
-* services, so that setting it updates no service and repeats no job.
-*/
-public static void applyTo(SortedMap<Address, Resource> resources) {
-ImagePlacement placement = new ImagePlacement(resources);
-if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
-placement.placeAll();
-}
-ServiceBlock.take(resources, ServiceSchema.KEEP_IMAGE).forEach((address, keeps) -> {
-if (Values.revealed(keeps).equals(Values.bool(true))) {
-Resource service = Objects.requireNonNull(resources.get(address));
-placement.nodesFor(service).forEach(node -> placement.keep(service, node));
-}
-});
-}
+     * Adds the {@code node_images} resources in place, and makes nodes and services depend on those with built images. Removes {@code keep_image} from the
+     * services, so that setting it updates no service and repeats no job.
+     */
+    public static void applyTo(SortedMap<Address, Resource> resources) {
+        ImagePlacement placement = new ImagePlacement(resources);
+        if (!Address.ofKind(resources, ImageType.KIND).isEmpty()) {
+            placement.placeAll();
+        }
+        ServiceBlock.take(resources, ServiceSchema.KEEP_IMAGE).forEach((address, keeps) -> {
+            if (Values.revealed(keeps).equals(Values.bool(true))) {
+                Resource service = Objects.requireNonNull(resources.get(address));
+                placement.nodesFor(service).forEach(node -> placement.keep(service, node));
+            }
+        });
+    }
 
-/** Gives stored services the {@code keep_image} back that {@link #applyTo} has removed, so that they can stand in for their blocks. */
-public static void restoreKeepImage(SortedMap<Address, Resource> stored) {
-List<Address> kept = Address.ofKind(stored, Kinds.NODE_IMAGES).values().stream()
-.flatMap(resource -> KeptServices.of(resource.spec()).addresses().stream())
-.toList();
-for (Address address : kept) {
-stored.computeIfPresent(address, (_, service) -> service.withSpec(service.spec().with(ServiceSchema.KEEP_IMAGE, Values.bool(true))));
-}
-}
+    /** Gives stored services the {@code keep_image} back that {@link #applyTo} has removed, so that they can stand in for their blocks. */
+    public static void restoreKeepImage(SortedMap<Address, Resource> stored) {
+        List<Address> kept = Address.ofKind(stored, Kinds.NODE_IMAGES).values().stream()
+                .flatMap(resource -> KeptServices.of(resource.spec()).addresses().stream())
+                .toList();
+        for (Address address : kept) {
+            stored.computeIfPresent(
+                    address,
+                    (_, service) -> service.withSpec(service.spec().with(ServiceSchema.KEEP_IMAGE, Values.bool(true))));
+        }
+    }
 
-/** Adds a service to a node's resource. That depends on the swarm, which knows the image, but not on the node or the service. */
-private void keep(Resource service, Address node) {
-Resource holder = imagesOn(node, service);
-String key = service.address().toString();
-Entries spec = withEntry(holder.spec(), KeptServices.SERVICES, key, Values.text(KeptServices.KEPT));
-if (!ServiceSpec.of(service.spec()).registryAuth().is(true)) {
-spec = withEntry(spec, KeptServices.REGISTRY_AUTH, key, service.spec().get(KeptServices.REGISTRY_AUTH));
-}
-resources.put(holder.address(), holder.withSpec(spec).dependingOn(Cluster.ADDRESS));
-}
+    /** Adds a service to a node's resource. That depends on the swarm, which knows the image, but not on the node or the service. */
+    private void keep(Resource service, Address node) {
+        Resource holder = imagesOn(node, service);
+        String key = service.address().toString();
+        Entries spec = withEntry(holder.spec(), KeptServices.SERVICES, key, Values.text(KeptServices.KEPT));
+        if (!ServiceSpec.of(service.spec()).registryAuth().is(true)) {
+            spec = withEntry(
+                    spec, KeptServices.REGISTRY_AUTH, key, service.spec().get(KeptServices.REGISTRY_AUTH));
+        }
+        resources.put(holder.address(), holder.withSpec(spec).dependingOn(Cluster.ADDRESS));
+    }
 
-private Resource imagesOn(Address node, Resource cause) {
-Address address = node.as(Kinds.NODE_IMAGES);
-return resources.getOrDefault(address, new Resource(address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), cause.location()));
-}
+    private Resource imagesOn(Address node, Resource cause) {
+        Address address = node.as(Kinds.NODE_IMAGES);
+        return resources.getOrDefault(
+                address,
+                new Resource(
+                        address, Entries.NONE, new TreeSet<>(Set.of(node.host(), node.engine())), cause.location()));
+    }
 
-/** Returns the nodes that may run a service. */
+    /** Returns the nodes that may run a service. */
     public List<Address> nodesFor(Resource service) {
         return nodes.stream().filter(node -> mayRun(node, service)).toList();
     }
@@ -139,8 +145,8 @@ return resources.getOrDefault(address, new Resource(address, Entries.NONE, new T
      */
     private void place(Resource image, Address node, List<Resource> services) {
         Resource holder = imagesOn(node, image);
-Address address = holder.address();
-String key = image.address().toString();
+        Address address = holder.address();
+        String key = image.address().toString();
         Entries spec = withEntry(holder.spec(), NodeBuilds.IMAGES, key, ImageType.nameOf(image.address()));
         List<List<String>> limits = services.stream().map(this::architectures).toList();
         if (!limits.isEmpty() && limits.stream().noneMatch(List::isEmpty)) {

@@ -213,19 +213,21 @@ public final class ImagesBeforeRollouts implements OrderRule {
     }
 
     @Override
-public Map<Address, String> skips(StepGraph graph, PlanContext context) {
-Map<Address, String> skipped = new TreeMap<>();
-for (StepGraph.Node node : graph.steps()) {
-if (node.step() instanceof KeepServiceImage keep) {
-keep.nodes().stream().filter(images -> context.awaitedHosts().contains(images.host()))
-.forEach(images -> skipped.put(images, "it needs " + images.label() + ", which does not answer"));
-}
-}
-return skipped;
-}
+    public Map<Address, String> skips(StepGraph graph, PlanContext context) {
+        Map<Address, String> skipped = new TreeMap<>();
+        for (StepGraph.Node node : graph.steps()) {
+            if (node.step() instanceof KeepServiceImage keep) {
+                keep.nodes().stream()
+                        .filter(images -> context.awaitedHosts().contains(images.host()))
+                        .forEach(images ->
+                                skipped.put(images, "it needs " + images.label() + ", which does not answer"));
+            }
+        }
+        return skipped;
+    }
 
-@Override
-public Stage stage() {
+    @Override
+    public Stage stage() {
         return Stage.IMAGES;
     }
 
@@ -246,6 +248,9 @@ public Stage stage() {
                 .filter(address -> REGISTRY_ACCESS.contains(address.kind())
                         && context.change(address).builds())
                 .toList();
+        List<StepGraph.Node> departures = graph.steps().stream()
+                .filter(StepGraph.Node::drainsForDeparture)
+                .toList();
         List<Diagnostic> errors = new ArrayList<>();
         for (StepGraph.Node delivery : deliveries) {
             Address service = delivery.step().address();
@@ -254,6 +259,7 @@ public Stage stage() {
                     .map(graph::steps)
                     .filter(steps -> !steps.isEmpty())
                     .forEach(steps -> graph.prefer(delivery, steps.getLast()));
+            departures.forEach(drain -> avoidOverlap(graph, delivery, drain));
             shortageOf(service, context)
                     .flatMap(Shortage::obstacle)
                     .ifPresent(obstacle -> errors.add(Diagnostic.error(
@@ -265,6 +271,15 @@ public Stage stage() {
         deliveries.forEach(delivery -> graph.preferAll(
                 changesByStack.getOrDefault(stackOf(delivery.step().address(), context), List.of()), delivery));
         return errors;
+    }
+
+    /** A node must not be removed while it gets an image. One that is drained before the rollout needs none. */
+    private static void avoidOverlap(StepGraph graph, StepGraph.Node delivery, StepGraph.Node drain) {
+        if (graph.comesAfter(graph.steps(delivery.step().address()).getLast(), drain)) {
+            graph.prefer(delivery, drain);
+        } else {
+            graph.prefer(drain, delivery);
+        }
     }
 
     /** Returns the dependencies that may build, copy or push a service's image, or compute its name. */

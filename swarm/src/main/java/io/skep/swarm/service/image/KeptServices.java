@@ -1,36 +1,36 @@
 package io.skep.swarm.service.image;
 
-import io.skep.plans.resource.Address;
 import io.skep.plans.apply.ApplyContext;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.SpecReader;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
-import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.service.supply.ImageDelivery;
-import io.skep.swarm.image.ImageName;
-import io.skep.swarm.engineapi.document.KeptRelease;
-import java.util.List;
-import io.skep.swarm.manager.Managers;
-import java.util.Map;
 import io.skep.swarm.engineapi.NodeView;
+import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.service.supply.ImageDelivery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import io.skep.plans.schema.SpecReader;
-import java.util.stream.Stream;
-import io.skep.swarm.engineapi.document.SwarmService;
 import java.util.TreeMap;
-import io.skep.plans.text.value.Values;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The services with {@code keep_image} that may run on a node, as its {@code node_images} resource lists them. It names services
@@ -58,18 +58,23 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
 
     /** Returns the services whose current image the node lacks, or could lose to a prune. */
     public List<Address> notKept() {
-        return addresses().stream().filter(service -> !KEPT.equals(services.get(service.toString()))).toList();
+        return addresses().stream()
+                .filter(service -> !KEPT.equals(services.get(service.toString())))
+                .toList();
     }
 
     /** Returns for each service whether the node keeps its current image. One that has none to keep counts as kept. */
-    Entries observe(ReadContext context, EngineReader manager, Address node) throws RemoteException, InterruptedException {
+    Entries observe(ReadContext context, EngineReader manager, Address node)
+            throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.reader(context, node);
         Set<String> keepers = ImageKeeper.imagesByName(engine).keySet();
         SortedMap<String, String> found = new TreeMap<>();
         for (Address address : addresses()) {
             Optional<ImageName> image = imageFor(engine, SwarmService.named(manager, ObjectNames.dockerName(address)));
             boolean isKept = image.isEmpty()
-                    || ImageKeeper.of(engine, image.get()).filter(keeper -> keepers.contains(keeper.name())).isPresent();
+                    || ImageKeeper.of(engine, image.get())
+                            .filter(keeper -> keepers.contains(keeper.name()))
+                            .isPresent();
             found.put(address.toString(), isKept ? KEPT : NOT_KEPT);
         }
         return Values.textEntries(found);
@@ -81,16 +86,19 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
      *
      * @return why images were not kept; one registry's refusal does not leave the other services without theirs
      */
-    List<RemoteException> keep(ApplyContext context, Address node, List<Address> selected) throws RemoteException, InterruptedException {
+    List<RemoteException> keep(ApplyContext context, Address node, List<Address> selected)
+            throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.api(context, node);
-        // Keepers are listed before services, so that one which another step creates meanwhile is not taken for obsolete.
+        // Keepers are listed before services, so that one which another step creates meanwhile is not taken for
+        // obsolete.
         Map<String, ImageName> obsolete = ImageKeeper.imagesByName(engine);
         Map<String, ImageName> existing = Map.copyOf(obsolete);
         List<SwarmService> running = Managers.execute(context, SwarmService::list);
         Set<String> names = addresses().stream().map(ObjectNames::dockerName).collect(Collectors.toSet());
         Set<ImageName> needed = Stream.concat(
                         running.stream(),
-                        Managers.execute(context, manager -> KeptRelease.allServices(manager, context.ownership())).stream())
+                        Managers.execute(context, manager -> KeptRelease.allServices(manager, context.ownership()))
+                                .stream())
                 .filter(service -> names.contains(service.name()))
                 .map(service -> new ImageName(service.image()))
                 .collect(Collectors.toSet());
@@ -99,10 +107,17 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
         List<RemoteException> failures = new ArrayList<>();
         for (Address address : selected) {
             Optional<ImageName> image = imageFor(
-                    engine, running.stream().filter(service -> service.name().equals(ObjectNames.dockerName(address))).findFirst());
+                    engine,
+                    running.stream()
+                            .filter(service -> service.name().equals(ObjectNames.dockerName(address)))
+                            .findFirst());
             try {
                 if (image.isPresent()) {
-                    ImageDelivery.to(context, node, image.get(), !registryAuth.get(address.toString()).equals(Values.bool(false)));
+                    ImageDelivery.to(
+                            context,
+                            node,
+                            image.get(),
+                            !registryAuth.get(address.toString()).equals(Values.bool(false)));
                     obsolete.putAll(ImageKeeper.renew(engine, image.get(), existing));
                 }
             } catch (RemoteException e) {
@@ -110,7 +125,8 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
                     throw e;
                 }
                 failures.add(new RemoteException(
-                                node.label() + " cannot keep the image of " + address + ": " + ErrorText.of(e), /* retryable= */ false)
+                                node.label() + " cannot keep the image of " + address + ": " + ErrorText.of(e),
+                                /* retryable= */ false)
                         .advising(e.nextSteps()));
             }
         }

@@ -1,43 +1,43 @@
 package io.skep.swarm.service.image;
 
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.OnHosts;
 import io.skep.plans.core.model.Capabilities.Pinning;
 import io.skep.plans.core.model.Capabilities.Sequencing;
-import io.skep.plans.resource.Address;
-import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.schema.Attribute;
 import io.skep.plans.core.model.Change;
-import io.skep.swarm.manager.ClusterStep;
-import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.core.model.Difference;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
-import io.skep.swarm.manager.HostEngines;
-import io.skep.swarm.image.ImageName;
-import io.skep.swarm.service.supply.ImageSource;
-import io.skep.plans.resource.Kinds;
-import java.util.List;
-import io.skep.swarm.manager.Managers;
-import java.util.Map;
-import io.skep.swarm.image.build.NodeBuilds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.PlanContext;
-import io.skep.plans.warning.ProgressWarnings;
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
-import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.plans.rehearsal.Rehearsable;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
-import io.skep.plans.schema.Schema;
 import io.skep.plans.core.model.Step;
-import io.skep.swarm.manager.SwarmTeardown;
+import io.skep.plans.rehearsal.CopyContext;
+import io.skep.plans.rehearsal.Rehearsable;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.plans.warning.ProgressWarnings;
+import io.skep.swarm.engineapi.RegistryAuth;
+import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.build.NodeBuilds;
+import io.skep.swarm.manager.ClusterStep;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.SwarmTeardown;
+import io.skep.swarm.service.supply.ImageSource;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The {@code node_images} resource type. {@code node_images.X} is the set of images that {@code host.X} must have at all times:
@@ -108,20 +108,24 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
             Entries values = target.spec().with(KeptServices.SERVICES, observeKept(context, target));
             return builds.isEmpty()
                     ? new Observed.Present(values, target.outputs())
-                    : new Observed.Present(values.with(NodeBuilds.IMAGES, builds.presentOn(context, address)), NodeBuilds.OUTPUTS);
+                    : new Observed.Present(
+                            values.with(NodeBuilds.IMAGES, builds.presentOn(context, address)), NodeBuilds.OUTPUTS);
         } catch (RemoteException e) {
             return new Observed.Unreachable(ErrorText.of(e));
         }
     }
 
     /** Only a manager knows the services' images. Without one, and for services that are no longer to be kept, the state stands in. */
-    private static Value observeKept(ReadContext context, RefreshTarget target) throws RemoteException, InterruptedException {
+    private static Value observeKept(ReadContext context, RefreshTarget target)
+            throws RemoteException, InterruptedException {
         KeptServices kept = KeptServices.of(target.spec());
         Entries stored = target.stored().orElseThrow();
-        if (kept.services().isEmpty() || !(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached manager)) {
+        if (kept.services().isEmpty()
+                || !(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached manager)) {
             return stored.get(KeptServices.SERVICES);
         }
-        return Values.entriesOf(stored, KeptServices.SERVICES).overlaidWith(kept.observe(context, manager.engine(), target.address()));
+        return Values.entriesOf(stored, KeptServices.SERVICES)
+                .overlaidWith(kept.observe(context, manager.engine(), target.address()));
     }
 
     /** An image is usually not kept because its service has a new one, which is no drift. {@code status} lists it all the same. */
@@ -134,17 +138,25 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
     @Override
     public List<Difference> inducedDifferences(Entries desired, Change dependencyChange) {
         Address dependency = dependencyChange.address();
-        return dependency.is(Kinds.ENGINE) && dependencyChange instanceof Change.Update && !KeptServices.of(desired).services().isEmpty()
+        return dependency.is(Kinds.ENGINE)
+                        && dependencyChange instanceof Change.Update
+                        && !KeptServices.of(desired).services().isEmpty()
                 ? List.of(new Difference(
-                        Kinds.ENGINE, Values.text(dependency.toString()), Values.text(dependency + " (updated)"), /* forcesReplacement= */ false))
+                        Kinds.ENGINE,
+                        Values.text(dependency.toString()),
+                        Values.text(dependency + " (updated)"),
+                        /* forcesReplacement= */ false))
                 : List.of();
     }
 
     /** Refuses a built image whose architecture the node cannot run. If the host cannot be asked yet, the step makes this check. */
     @Override
-    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed) throws InterruptedException {
+    public PinnedSpec pin(ReadContext context, Resource desired, RefreshTarget target, Observed observed)
+            throws InterruptedException {
         NodeBuilds builds = NodeBuilds.of(desired.spec());
-        if (builds.isEmpty() || !context.reachability(desired.address().host()).machineRuns() || observed instanceof Observed.Unreachable) {
+        if (builds.isEmpty()
+                || !context.reachability(desired.address().host()).machineRuns()
+                || observed instanceof Observed.Unreachable) {
             return PinnedSpec.NONE;
         }
         try {
@@ -179,7 +191,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         // The images go with the machine. And an engine that is down must not keep its host from being destroyed.
-        return teardown.isDeleted(context, delete.address().host()) || !(context.observed(delete.address()) instanceof Observed.Present)
+        return teardown.isDeleted(context, delete.address().host())
+                        || !(context.observed(delete.address()) instanceof Observed.Present)
                 ? List.of()
                 : List.of(new RemoveNodeImages(delete.address()));
     }
@@ -192,7 +205,13 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
 
     @Override
     public Map<String, Class<? extends Step>> stepClasses() {
-        return Map.of("CopyImages", SupplyNode.class, "KeepServiceImage", KeepServiceImage.class, "RemoveNodeImages", RemoveNodeImages.class);
+        return Map.of(
+                "CopyImages",
+                SupplyNode.class,
+                "KeepServiceImage",
+                KeepServiceImage.class,
+                "RemoveNodeImages",
+                RemoveNodeImages.class);
     }
 
     /** Gives a node the images that it lacks, and removes or releases those that no service needs any longer. */
@@ -223,7 +242,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
                 }
             }
             for (RemoteException failure : keep(context)) {
-                // With built images, the node and its services wait for this step, and a registry must not hold them back.
+                // With built images, the node and its services wait for this step, and a registry must not hold them
+                // back.
                 if (builds.isEmpty()) {
                     throw failure;
                 }
@@ -237,12 +257,16 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
             if (kept.services().isEmpty()) {
                 ImageKeeper.removeAll(HostEngines.api(context, address));
                 return List.of();
-} else if (Managers.hasNoSwarm(context)) {
-return List.of();
-}
-List<String> released = Values.textsOf(spec, RELEASED);
+            } else if (Managers.hasNoSwarm(context)) {
+                return List.of();
+            }
+            List<String> released = Values.textsOf(spec, RELEASED);
             return kept.keep(
-                    context, address, kept.addresses().stream().filter(service -> !released.contains(service.toString())).toList());
+                    context,
+                    address,
+                    kept.addresses().stream()
+                            .filter(service -> !released.contains(service.toString()))
+                            .toList());
         }
     }
 

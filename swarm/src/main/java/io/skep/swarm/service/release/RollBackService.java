@@ -95,8 +95,8 @@ public record RollBackService(
         try {
             Map<String, SwarmService> services = kept.bySubject().get(subject);
             if (services == null) {
-                services = RestoredSpecs.byName(
-                        KeptRelease.find(KeptRelease.list(manager, context.ownership()), subject, release));
+                services = RestoredSpecs.toRestore(
+                        context, KeptRelease.find(KeptRelease.list(manager, context.ownership()), subject, release));
                 kept.bySubject().put(subject, services);
             }
             return services;

@@ -202,7 +202,7 @@ public final class RollbackOperation {
     private SortedMap<String, SwarmService> keptServices(Map<String, SwarmService> running) throws RemoteException {
         Optional<KeptRelease> kept = copyOf(target.number());
         if (kept.isPresent()) {
-            return RestoredSpecs.byName(kept);
+            return RestoredSpecs.toRestore(context, kept);
         } else if (target.number() == state.record().live() && state.reached().isEmpty()) {
             // A release keeps the live one before it changes a service, so this one has changed none.
             SortedMap<String, SwarmService> unchanged = new TreeMap<>(running);

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.NextStep;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineApi;
@@ -26,7 +27,7 @@ public sealed interface ImageSource {
         if (image.isBuilt()) {
             return new FromBuild(image);
         }
-        return context.preloadStatus(image.text()) == PreloadStatus.PRELOADED
+        return RebuiltTags.isBuild(image.text()) || context.preloadStatus(image.text()) == PreloadStatus.PRELOADED
                 ? new FromArchive(image)
                 : new FromRegistry(image);
     }

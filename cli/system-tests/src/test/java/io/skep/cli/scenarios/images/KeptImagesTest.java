@@ -63,15 +63,17 @@ class KeptImagesTest extends FleetFixture {
 
     @Test
     void a_release_gives_up_the_images_of_those_that_are_no_longer_kept() throws IOException {
-for (int release = 1; release < 7; release++) {
-edit("web:" + release, "web:" + (release + 1));
-succeed("apply", "-auto-approve");
-}
+        for (int release = 1; release < 7; release++) {
+            edit("web:" + release, "web:" + (release + 1));
+            succeed("apply", "-auto-approve");
+        }
 
-assertThat(keptOn("w")).contains("shop/web:3", "shop/web:6", "shop/web:7").doesNotContain("shop/web:1");
-}
+        assertThat(keptOn("w"))
+                .contains("shop/web:3", "shop/web:6", "shop/web:7")
+                .doesNotContain("shop/web:1");
+    }
 
-@Test
+    @Test
     void a_failed_release_leaves_the_old_image_kept() throws IOException {
         swarm().crashes("shop/web:2", "panic");
         edit("web:1", "web:2");
@@ -132,14 +134,13 @@ assertThat(keptOn("w")).contains("shop/web:3", "shop/web:6", "shop/web:7").doesN
     @Test
     void a_failed_pull_fails_the_apply_before_the_release() throws IOException {
         world.registry().push("shop/web:2");
-world.registry().cutOff("w");
+        world.registry().cutOff("w");
         edit("web:1", "web:2");
 
         RunResult result = skep.run("apply", "-auto-approve");
 
         assertThat(result.exit()).isNotZero();
-        assertThat(unwrap(result.out() + result.err()))
-                .contains("w cannot pull shop/web:2");
+        assertThat(unwrap(result.out() + result.err())).contains("w cannot pull shop/web:2");
         assertThat(keptOn("m")).containsExactly("shop/web:1");
         assertThat(keptOn("w")).containsExactly("shop/web:1");
     }

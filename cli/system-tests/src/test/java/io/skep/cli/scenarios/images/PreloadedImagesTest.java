@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.Fleet;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.cli.warning.CommandWarnings;
-import io.skep.plans.testing.ExpectedWarnings;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -155,59 +153,54 @@ class PreloadedImagesTest extends PreloadFixture {
         assertThat(plan(fleet)).contains("outside of skep").doesNotContain("(changed)", "Warning");
     }
 
-    @ParameterizedTest
-    @CsvSource({"a new tag", "always"})
-    void a_plan_says_that_a_pull_replaced_the_archives_image_and_its_advice_converges(String advice) throws Exception {
+    @Test
+    void a_service_leaves_a_tag_that_a_pull_has_taken_from_its_archive() throws Exception {
         Fleet fleet = fleet(WEB, "web:1");
-        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
         fleet.edit(ENGINE, PRELOADING_FIRST);
         apply(fleet);
-        nameImage(fleet, "c3", "web:1", "web@" + DIGEST);
+        nameImage(fleet, "c3", "web:1");
 
-        assertThat(plan(fleet))
-                .contains("m pulled web:1 from a registry", "the tasks of service.web run the registry's image");
-        assertThat(lookups(fleet)).isEmpty();
-
-        if (advice.equals("always")) {
-            fleet.edit("\"web:1\" }", "\"web:1\"  resolve_image = \"always\" }");
-        } else {
-            writeArchive("first.tar", "web:own");
-            fleet.edit("web:1", "web:own");
-        }
         assertThat(apply(fleet)).doesNotContain("Warning");
-        assertThat(deployed(fleet)).containsExactly(advice.equals("always") ? "web:1@" + DIGEST : "web:own");
+
+        assertThat(deployed(fleet)).singleElement().asString().matches("web:1-skep-\\p{XDigit}{12}");
+        assertThat(lookups(fleet)).isEmpty();
     }
 
     @Test
-    void a_plan_that_loads_a_tag_names_the_services_that_stay_on_another_digest() throws Exception {
-        Fleet fleet = fleet(WEB + """
-                network "front" {}
-                service "late" { image = network.front.network_id == "" ? "other:1" : "web:1" }
-                """, "web:1");
-        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
+    void a_rebuilt_archive_is_rolled_out_and_each_build_can_come_back() throws Exception {
+        Fleet fleet = fleet(WEB + "service \"db\" { image = \"db:1\" }\n", "web:1");
+        writeArchive("db.tar", "db:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST.replace("]", ", \"db.tar\"]"));
         apply(fleet);
-        writeArchive("first.tar", "web:1", "a1");
-        nameImage(fleet, "a1", "web@" + DIGEST);
-        fleet.edit(ENGINE, PRELOADING_FIRST);
-        assertThat(apply(fleet)).as("the archive has the pinned image").doesNotContain("Warning");
+        assertThat(deployed(fleet)).containsExactlyInAnyOrder("web:1", "db:1");
 
         writeArchive("first.tar", "web:1", "b2");
-        assertThat(plan(fleet))
-                .contains(
-                        "loads a new image as web:1",
-                        "service.late stays on " + DIGEST,
-                        "service.web stays on " + DIGEST);
+        assertThat(apply(fleet))
+                .containsSubsequence("Load image archives", "Pin service web", "Update service web")
+                .doesNotContain("service db", "Warning");
+        List<String> second = deployed(fleet);
+        writeArchive("first.tar", "web:1", "c3");
+        assertThat(apply(fleet)).doesNotContain("Pin service", "outside of skep");
+        assertThat(deployed(fleet)).contains("db:1").isNotEqualTo(second);
 
-        fleet.edit("swarm {}\n", "swarm {}\n" + ARCHIVE);
-        fleet.edit(PRELOADING_FIRST, PRELOADING);
-        String unbuilt = plan(fleet);
-        ExpectedWarnings.assertRaised(CommandWarnings.PRELOADED_IMAGE_UNUSED, unbuilt);
-        assertThat(unbuilt).contains("may load a new image as web:1", "service.web stays on");
+        fleet.runSuccessfully("rollback", "web", "-auto-approve");
+        assertThat(deployed(fleet)).isEqualTo(second);
+        fleet.runSuccessfully("rollback", "web", "-to=1", "-auto-approve");
+        assertThat(deployed(fleet)).containsExactlyInAnyOrder("web:1-skep-first", "db:1");
+    }
 
-        writeArchive("first.tar", "web:2");
-        fleet.edit("web:1", "web:2");
-        assertThat(apply(fleet)).doesNotContain("Warning");
-        assertThat(deployed(fleet)).containsExactly("web:2", "web:2");
+    @Test
+    void an_archive_that_the_apply_rebuilds_is_rolled_out_by_the_next() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
+        fleet.edit(ENGINE, PRELOADING);
+        apply(fleet);
+        writeArchive("first.tar", "web:1", "b2");
+        Files.delete(directory.resolve("web.tar"));
+
+        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains("The next apply rolls it out");
+        apply(fleet);
+
+        assertThat(deployed(fleet)).singleElement().asString().startsWith("web:1-skep-");
     }
 
     @Test
@@ -229,16 +222,10 @@ class PreloadedImagesTest extends PreloadFixture {
         Fleet fleet = fleet("stack \"shop\" { compose = \"compose.yaml\" }\n", "web:1");
         Files.writeString(directory.resolve("compose.yaml"), "services: {app: {image: 'web:1'}}\n");
         fleet.world.engine("m").registry().denyImage("web:1", "no such host");
-        assertThat(plan(fleet))
-                .contains("Cannot resolve image", "engines' preload")
-                .doesNotContain("set resolve_image");
+        assertThat(plan(fleet)).contains("Cannot resolve image", "is up").doesNotContain("set resolve_image");
 
         fleet.edit(ENGINE, PRELOADING_FIRST);
         assertThat(apply(fleet)).doesNotContain("Warning");
-        nameImage(fleet, "c3", "web:1", "web@" + DIGEST);
-        String overridden = plan(fleet);
-        ExpectedWarnings.assertRaised(CommandWarnings.PRELOADED_IMAGE_OVERRIDDEN, overridden);
-        assertThat(overridden).contains("write its digest").doesNotContain("resolve_image");
     }
 
     @Test

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.Fleet;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
-import io.skep.plans.testing.ExpectedWarnings;
-import io.skep.plans.warning.PlanWarnings;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,23 +51,20 @@ class PreloadedRolloutsTest extends PreloadFixture {
     }
 
     @Test
-    void a_partial_plan_names_the_engines_whose_archives_it_leaves_out() throws Exception {
+    void a_node_whose_archive_is_left_out_gets_the_image_from_another() throws Exception {
         Fleet fleet = fleet(WEB, "web:1");
         fleet.edit(ENGINE, PRELOADING_FIRST);
         apply(fleet);
         writeArchive("first.tar", "web:2");
         fleet.edit("web:1", "web:2");
-        String partial = fleet.runSuccessfully("plan", "-exclude=engine.w[1]");
-        ExpectedWarnings.assertRaised(PlanWarnings.ARCHIVES_LEFT_OUT, partial);
-        assertThat(partial).contains("changes service.web, but does not load the new archives of engine.w[1].");
+        fleet.world.engine("w-1").containers().markImageUnpulled("web:2");
 
-        fleet.edit(PRELOADING_FIRST + WORKER, PRELOADING_FIRST.replace("27.5", "28.5") + WORKER);
+        fleet.runSuccessfully("apply", "-auto-approve", "-exclude=engine.w[1]");
 
-        assertThat(fleet.runSuccessfully("plan", "-target=service.web"))
-                .contains("does not load the new archives of engine.w[0]", "engine.w[1]")
-                .doesNotContain("28.5");
-        assertThat(fleet.runSuccessfully("plan", "-target=service.web", "-target=node.w"))
-                .doesNotContain("does not load");
+        assertThat(fleet.world.engine("w-1").writes())
+                .contains("POST /images/load")
+                .doesNotContain("POST /images/create");
+        assertThat(deployed(fleet)).containsExactly("web:2");
     }
 
     @Test
@@ -120,7 +114,7 @@ class PreloadedRolloutsTest extends PreloadFixture {
 
         writeArchive("web.tar", "redis:7");
         fleet.edit("\"redis:7\"", "\"redis:7\"  mode = \"global\"");
-        assertThat(apply(fleet)).contains("must be replaced", "service.cache stays on " + DIGEST);
+        assertThat(apply(fleet)).contains("must be replaced");
         assertThat(deployed(fleet)).containsExactly("redis:7@" + DIGEST);
     }
 
@@ -205,38 +199,6 @@ class PreloadedRolloutsTest extends PreloadFixture {
                 .asLong(0);
     }
 
-    @Test
-    void a_targeted_rollout_names_the_engine_that_it_cannot_reach() throws Exception {
-        Fleet fleet = fleet(WEB + "service \"cache\" { image = \"redis:7\" }\n", "web:1");
-        fleet.edit(ENGINE, PRELOADING_FIRST);
-        apply(fleet);
-        writeArchive("first.tar", "web:1", "b2");
-        fleet.edit("image =", "force_update = 1  image =");
-        fleet.world.cut("w-1", Duration.ofDays(1));
-
-        assertThat(fleet.runSuccessfully("plan", "-target=service.web"))
-                .contains("changes service.web, but cannot check or load the archives of engine.w[1],");
-        assertThat(fleet.runSuccessfully("plan", "-target=service.cache")).doesNotContain("archives are left out");
-    }
-
-    @Test
-    void a_rollout_that_starts_a_stopped_worker_advises_to_start_it_first() throws Exception {
-        Fleet fleet = fleet(WEB, "web:1");
-        fleet.edit(ENGINE, PRELOADING_FIRST);
-        apply(fleet);
-        fleet.runSuccessfully("stop", "w-1", "-auto-approve");
-        writeArchive("first.tar", "web:1", "b2");
-        assertThat(plan(fleet)).doesNotContain("archives are left out");
-
-        fleet.edit("image =", "force_update = 1  image =");
-        assertThat(plan(fleet)).contains("cannot check or load the archives of engine.w[1],", "skep start HOST");
-
-        fleet.runSuccessfully("start", "w-1", "-auto-approve");
-        assertThat(apply(fleet))
-                .containsSubsequence("Load image archives on w-1: done", "Update service web")
-                .doesNotContain("archives are left out");
-    }
-
     @ParameterizedTest
     @CsvSource({"replicated", "global"})
     void undoing_a_refused_image_keeps_the_digest_although_the_tag_has_moved(String mode) throws Exception {
@@ -319,18 +281,5 @@ class PreloadedRolloutsTest extends PreloadFixture {
 
         writeArchive("first.tar", "web:1", "b2");
         fleet.runSuccessfully("apply", "saved");
-    }
-
-    @Test
-    void a_service_that_moves_to_a_new_digest_is_not_said_to_stay_on_it() throws Exception {
-        Fleet fleet = fleet(WEB, "web:1");
-        fleet.world.engine("m").registry().stubImage("web:1", DIGEST);
-        apply(fleet);
-        fleet.edit(ENGINE, PRELOADING_FIRST);
-        assertThat(plan(fleet)).contains("stays on");
-
-        fleet.edit("web:1", "web:1@" + OTHER_DIGEST);
-
-        assertThat(plan(fleet)).doesNotContain("stays on");
     }
 }

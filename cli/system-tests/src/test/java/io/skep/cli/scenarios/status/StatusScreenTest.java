@@ -1,7 +1,5 @@
 package io.skep.cli.scenarios.status;
 
-import io.skep.swarm.fake.FakeContainers;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Main;
@@ -11,11 +9,13 @@ import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.swarm.fake.FakeContainers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -156,12 +156,15 @@ class StatusScreenTest extends FleetFixture {
     @Test
     void the_same_problem_of_several_hosts_is_told_once() {
         for (String node : List.of("node-1", "node-2", "node-3")) {
-FakeContainers containers = world.engine(node).containers();
-containers.all().stream().filter(container -> container.at("/Config/Image").asString().contains("shop:1.4"))
-.forEach(container -> containers.removeExternally(container.path("Id").asString()));
-}
+            FakeContainers containers = world.engine(node).containers();
+            containers.all().stream()
+                    .filter(container ->
+                            container.at("/Config/Image").asString().contains("shop:1.4"))
+                    .forEach(container ->
+                            containers.removeExternally(container.path("Id").asString()));
+        }
 
-assertThat(unwrappedOutput(0, "status"))
+        assertThat(unwrappedOutput(0, "status"))
                 .containsOnlyOnce("does not keep")
                 .contains("node-1 does not keep the image of shop_web", "The same applies to node-2, node-3.");
     }

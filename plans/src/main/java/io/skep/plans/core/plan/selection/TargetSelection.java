@@ -16,11 +16,9 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.Wording;
-import io.skep.plans.text.value.Values;
-import io.skep.plans.warning.PlanWarnings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +26,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -48,7 +45,7 @@ import java.util.stream.Stream;
  * out each dependency of those resources that it would otherwise destroy.
  */
 public final class TargetSelection {
-    private static final int MAX_LISTED = 5;
+
     private static final Address DATA_PATH_TUNNELS = Address.of(Kinds.WIREGUARD, "skep-swarm");
     private static final String FIREWALL = "firewall";
     private static final String FIREWALL_MEMBER = "firewall_member";
@@ -105,7 +102,6 @@ public final class TargetSelection {
                 AddressMatcher.match(options.replaces(), "replace", allAddresses, diagnostics), selected, diagnostics);
         if (options.isPartial() && !options.isStateOnly()) {
             new OmittedDependents(inputs, changes, selected).warning().ifPresent(diagnostics::add);
-            omittedLoads(inputs, changes, selected, preloaded).ifPresent(diagnostics::add);
         }
         return selected;
     }
@@ -181,35 +177,9 @@ public final class TargetSelection {
                 .toList();
     }
 
-    public static boolean isLoad(Difference difference) {
-        return IgnoreChanges.isWithin(difference.path(), "preload");
-    }
-
-    private static Optional<Diagnostic> omittedLoads(
-            PlanInputs inputs,
-            SortedMap<Address, Change> changes,
-            SortedSet<Address> selected,
-            Set<Address> preloaded) {
-        List<Address> services = selected.stream()
-                .filter(address -> preloaded.contains(address) && !(changes.get(address) instanceof Change.NoOp))
-                .toList();
-        List<Address> engines = loadingEngines(inputs, changes).stream()
-                .map(Change::address)
-                .filter(engine -> !selected.contains(engine))
-                .toList();
-        if (services.isEmpty() || engines.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                PlanWarnings.ARCHIVES_LEFT_OUT
-                        .about(
-                                Stream.concat(services.stream(), engines.stream())
-                                        .toList(),
-                                "This plan changes " + Wording.list(services, MAX_LISTED)
-                                        + ", but does not load the new archives of " + Wording.list(engines, MAX_LISTED)
-                                        + ". Tasks there may fail to start, or keep an old image even after a later load.")
-                        .withHint(
-                                "Include the nodes of these engines in the plan, or run `skep apply` without -target and -exclude."));
+    private static boolean isLoad(Difference difference) {
+        return Stream.of("preload", RebuiltTags.ATTRIBUTE)
+                .anyMatch(name -> IgnoreChanges.isWithin(difference.path(), name));
     }
 
     private SortedSet<Address> expandTargets(Collection<Address> targets) {
@@ -241,7 +211,7 @@ public final class TargetSelection {
                     .toList()
                     .forEach(selected::add);
         }
-        
+
         return selected;
     }
 
