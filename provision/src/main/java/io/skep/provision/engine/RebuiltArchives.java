@@ -6,6 +6,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.State;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -53,6 +54,14 @@ public final class RebuiltArchives implements PlannedImplication {
                 engine -> state.containsKey(engine)
                         ? RebuiltTags.in(state.get(engine).spec()).keySet()
                         : Set.of());
+    }
+
+    /** A rebuilt archive is new code, so a hold must see its name. */
+    @Override
+    public Topology revise(Topology topology, State state, Draft draft) throws InterruptedException {
+        boolean hasHold = state.releases().values().stream()
+                .anyMatch(record -> record.hold().isPresent());
+        return hasHold ? addTo(topology, state.resources(), draft) : topology;
     }
 
     @Override

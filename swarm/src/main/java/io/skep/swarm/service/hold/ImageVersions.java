@@ -5,6 +5,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
@@ -158,7 +159,17 @@ final class ImageVersions {
     }
 
     private String plannedName(Address service) {
-        return identify(ServiceSpec.of(draft.spec(service).orElse(Entries.NONE)).rawImage());
+        return identify(planned(service));
+    }
+
+    /** Returns the topology's image as exactly as the plan knows it. The draft lacks the name of an archive that was just rebuilt. */
+    Value planned(Address service) {
+        return ServiceSpec.of(topology.spec(service))
+                .plainImage()
+                .filter(RebuiltTags::isBuild)
+                .<Value>map(Values::text)
+                .orElseGet(() ->
+                        ServiceSpec.of(draft.spec(service).orElse(Entries.NONE)).rawImage());
     }
 
     private Optional<String> recorded(String name) {

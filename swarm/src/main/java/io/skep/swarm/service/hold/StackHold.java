@@ -8,7 +8,6 @@ import io.skep.plans.release.Hold;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.service.hold.ImageVersions.Version;
@@ -111,14 +110,10 @@ record StackHold(
             spec = spec.with("image", holder.get().goodImage());
             image = holder.get().image();
         } else if (image.isPresent() && !waits) {
-            image = Optional.of(images.describe(address, plannedImage(address), Optional.empty()));
+            image = Optional.of(images.describe(address, images.planned(address), Optional.empty()));
         }
         return dependingOnReferences(Objects.requireNonNull(topology.resources().get(address))
                 .withSpec(new HeldValues(rollback, service.values(), image, waits, idle).addTo(spec)));
-    }
-
-    private Value plannedImage(Address service) {
-        return ServiceSpec.of(draft.spec(service).orElse(Entries.NONE)).rawImage();
     }
 
     /** A rollback leaves some services with the later image, such as one that it has added. No other may get that image. */

@@ -187,6 +187,12 @@ class PreloadedImagesTest extends PreloadFixture {
         assertThat(deployed(fleet)).isEqualTo(second);
         fleet.runSuccessfully("rollback", "web", "-to=1", "-auto-approve");
         assertThat(deployed(fleet)).containsExactlyInAnyOrder("web:1-skep-first", "db:1");
+
+        assertThat(apply(fleet)).contains("release-held");
+        assertThat(deployed(fleet)).contains("web:1-skep-first");
+        writeArchive("first.tar", "web:1", "d4");
+        assertThat(apply(fleet)).doesNotContain("release-held");
+        assertThat(deployed(fleet)).doesNotContain("web:1-skep-first");
     }
 
     @Test
