@@ -141,7 +141,7 @@ record EngineRefresher(
                 .with(EngineSource.BUNDLE.keyword(), observedSourceBlock(EngineSource.BUNDLE, host))
                 .overlaidWith(new LoadedArchives(
                                 context.directory(),
-                                target.spec(),
+                                target.desired().or(target::stored).orElse(Entries.NONE),
                                 target.stored().orElse(Entries.NONE),
                                 EngineOutputs.of(target.outputs()).loadedArchives())
                         .observe(host, status))

@@ -115,17 +115,15 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
         }
     }
 
-    /** Only a manager knows the services' images. Without one, and for services that are no longer to be kept, the state stands in. */
+    /** Only a manager knows the services' images. Without one, the state stands in. */
     private static Value observeKept(ReadContext context, RefreshTarget target)
             throws RemoteException, InterruptedException {
         KeptServices kept = KeptServices.of(target.spec());
-        Entries stored = target.stored().orElseThrow();
         if (kept.services().isEmpty()
                 || !(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached manager)) {
-            return stored.get(KeptServices.SERVICES);
+            return target.spec().get(KeptServices.SERVICES);
         }
-        return Values.entriesOf(stored, KeptServices.SERVICES)
-                .overlaidWith(kept.observe(context, manager.engine(), target.address()));
+        return kept.observe(context, manager.engine(), target.address());
     }
 
     /** An image is usually not kept because its service has a new one, which is no drift. {@code status} lists it all the same. */

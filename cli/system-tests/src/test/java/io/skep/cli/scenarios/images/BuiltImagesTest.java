@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +61,8 @@ class BuiltImagesTest {
     }
 
     @Test
-    void rolls_out_a_change_of_content_keeps_the_previous_image_and_prunes_older_ones() throws IOException {
+    void rolls_out_a_change_of_content_keeps_the_images_of_the_kept_releases_and_prunes_older_ones()
+            throws IOException {
         Fleet fleet = new Fleet(directory, BLOCKS);
         String first = deployed(fleet);
         assertThat(first).matches("localhost:0/shop/app:[0-9a-f]{12}");
@@ -72,12 +74,17 @@ class BuiltImagesTest {
         fleet.runSuccessfully("apply", "saved");
         String second = deployed(fleet);
         assertThat(plan).contains("\"" + first + "\" -> \"" + second + "\"");
-        write("app/page", "3");
-        fleet.runSuccessfully("apply", "-auto-approve");
+        List<String> later = new ArrayList<>();
+        for (int release = 3; release <= 7; release++) {
+            write("app/page", Integer.toString(release));
+            fleet.runSuccessfully("apply", "-auto-approve");
+            later.add(deployed(fleet));
+        }
 
         assertThat(fleet.world.names())
                 .hasSize(3)
-                .allSatisfy(host -> assertThat(images(fleet, host)).containsExactly(second, deployed(fleet)));
+                .allSatisfy(host ->
+                        assertThat(images(fleet, host)).containsAll(later).doesNotContain(first));
         assertConverged(fleet);
     }
 
