@@ -60,6 +60,22 @@ class FailedStackReleaseTest {
     }
 
     @Test
+    void a_stack_whose_only_changed_service_has_gone_back_is_not_half_done() throws IOException {
+        deploy("");
+        fleet.swarm().crashes("web:2", "no such setting");
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                COMPOSE.replace("worker:N", "worker:1").replace(":N", ":2"));
+
+        assertThat(fleet.runExpecting(10, "apply", "-auto-approve")).doesNotContain("half done");
+
+        assertThat(fleet.run("status").out()).contains("release 1").doesNotContain("half done", "not finished");
+        fleet.swarm().has("web:2");
+        fleet.runSuccessfully("apply", "-auto-approve");
+        assertThat(running()).containsExactlyInAnyOrder("web:2", "worker:1");
+    }
+
+    @Test
     void so_they_do_after_a_saved_plan() throws IOException {
         deploy("");
         fleet.swarm().crashes("web:2", "no such setting");
