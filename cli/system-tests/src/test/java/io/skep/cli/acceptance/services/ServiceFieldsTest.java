@@ -216,7 +216,9 @@ class ServiceFieldsTest {
     void a_paused_update_exits_with_code_9() throws Exception {
         example.edit("\nconstraints = [\"node.labels.zone==b\"]", "");
         example.skep().succeed("apply", "-auto-approve");
-        example.edit("args          = [\"sleep\", \"100000\"]", "args          = [\"false\"]");
+        example.edit(
+                "args          = [\"sleep\", \"100000\"]",
+                "args          = [\"false\"]\nupdate { failure_action = \"pause\" }");
         Result failed = example.skep().run("apply", "-auto-approve");
 
         assertThat(failed.text()).contains("the update ended in state paused");
@@ -226,7 +228,9 @@ class ServiceFieldsTest {
     @Test
     @Order(7)
     void a_rolled_back_update_exits_with_code_10() throws Exception {
-        example.edit("args          = [\"false\"]", "args          = [\"sleep\", \"100000\"]");
+        example.edit(
+                "args          = [\"false\"]\nupdate { failure_action = \"pause\" }",
+                "args          = [\"sleep\", \"100000\"]");
         example.skep().succeed("apply", "-auto-approve");
         example.edit(
                 "args          = [\"sleep\", \"100000\"]",

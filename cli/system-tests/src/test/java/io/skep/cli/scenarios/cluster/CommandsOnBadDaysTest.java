@@ -208,7 +208,9 @@ class CommandsOnBadDaysTest extends FleetFixture {
     @Test
     void a_failed_rollout_names_the_host_as_the_topology_does() throws IOException {
         apply(TOPOLOGY.replace("for_each = toset", "name = \"vps-${each.key}\"\nfor_each = toset")
-                .replace("replicas = 3", "constraints = [\"node.role==worker\"]"));
+                .replace(
+                        "replicas = 3",
+                        "constraints = [\"node.role==worker\"]\nupdate { failure_action = \"pause\" }"));
         swarm().lacks("web:2");
         edit("web:1", "web:2");
 

@@ -275,7 +275,7 @@ class RunAndRestartServiceTest extends FleetFixture {
         assertThat(unwrappedOutput(0, "restart", "-service=db")).contains("no task to restart");
 
         swarm().lacks("app:2");
-        edit("app:1", "app:2");
+        edit("app:1\"", "app:2\"\nupdate { failure_action = \"pause\" }");
         expect(9, "apply", "-auto-approve");
         assertThat(unwrappedOutput(1, "restart", "-service=app")).contains("its last update failed");
     }

@@ -75,7 +75,8 @@ class StatusScreenTest extends FleetFixture {
         write(
                 "compose.yaml",
                 COMPOSE.replace(
-                        "shop:1.4", "shop:1.5\n    deploy: { resources: { reservations: { memory: 75000M } } }"));
+                        "shop:1.4",
+                        "shop:1.5\n    deploy: { resources: { reservations: { memory: 75000M } }, update_config: { failure_action: pause } }"));
         assertThat(skep.run("apply", "-auto-approve", "-accept=no-suitable-node")
                         .exit())
                 .isNotZero();
@@ -105,7 +106,7 @@ class StatusScreenTest extends FleetFixture {
     }
 
     @Test
-    void a_release_that_swarm_rolled_back_says_how_far_it_got() throws IOException {
+    void a_release_that_was_rolled_back_says_what_runs() throws IOException {
         swarm().crashes("ghcr.io/acme/worker:1.5", "KeyError: PAYMENT_URL");
         write("compose.yaml", COMPOSE.replace(":1.4", ":1.5"));
         assertThat(skep.run("apply", "-auto-approve").exit()).isNotZero();
@@ -114,10 +115,9 @@ class StatusScreenTest extends FleetFixture {
                 .containsSubsequence(
                         "Error: The release of shop_worker failed: it was rolled back.",
                         "Service shop_worker still runs ghcr.io/acme/worker:1.4",
-                        "shop_web has the new release",
                         " logs shop_worker",
-                        " rollback shop")
-                .doesNotContain("Warning:");
+                        " apply")
+                .doesNotContain("Warning:", "has the new release");
     }
 
     @Test
