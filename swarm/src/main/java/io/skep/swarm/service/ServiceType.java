@@ -373,17 +373,6 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         return steps;
     }
 
-    /** A hold keeps a service at its release, but does not keep it stopped. */
-    @Override
-    public List<Step> stepsWhileHeld(Address address, PlanContext context) {
-        boolean isStopped = context.observed(address) instanceof Observed.Present present
-                && present.values().get(ServiceSchema.STOPPED) instanceof Value.Bool;
-        return isStopped
-                ? List.of(
-                        new RestartService(address, context.storedSpec(address).with("replicas", Value.NOTHING)))
-                : List.of();
-    }
-
     @Override
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         return List.of(new RemoveService(delete.address()));

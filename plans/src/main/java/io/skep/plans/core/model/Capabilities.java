@@ -402,11 +402,6 @@ public final class Capabilities {
             return List.of();
         }
 
-        /** Returns the steps that a resource needs although an ordering rule holds its change back. */
-        default List<Step> stepsWhileHeld(Address address, PlanContext context) {
-            return List.of();
-        }
-
         /**
          * Returns whether the resource's create or update waits until this dependency has been created or updated.
          *

@@ -62,10 +62,6 @@ public final class StepGraphBuilder {
     /** Adds all steps and edges, and returns the graph. */
     public DefaultStepGraph build() {
         changes.values().forEach(this::addSteps);
-        inputs.state().resources().keySet().stream()
-                .filter(context::isHeld)
-                .forEach(held -> addChain(
-                        held, Sequencing.of(type(held)).stepsWhileHeld(held, context), ResourceStatus.SETTLED));
         changes.keySet().forEach(this::orderByDependencies);
         changes.keySet().forEach(this::orderDeposed);
         preparations.forEach(preparation ->
@@ -80,11 +76,10 @@ public final class StepGraphBuilder {
                         node.id(),
                         node.step(),
                         graph.predecessorIds(node),
-                        /* completesChange= */ statusByStepId.get(node.id()) != ResourceStatus.SETTLED
-                                && graph.steps(node.step().address())
-                                        .getLast()
-                                        .id()
-                                        .equals(node.id()),
+                        /* completesChange= */ graph.steps(node.step().address())
+                                .getLast()
+                                .id()
+                                .equals(node.id()),
                         statusByStepId.getOrDefault(node.id(), ResourceStatus.CHANGING),
                         node.effects()))
                 .toList();
