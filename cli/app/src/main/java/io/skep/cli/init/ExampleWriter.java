@@ -92,6 +92,18 @@ public record ExampleWriter(Path directory) {
         }
     }
 
+    /** Adds skep's patterns to the directory's {@code .gitignore}, for a new topology that is no example. */
+    public void ignoreSecretFiles() {
+        try {
+            updateGitignore(new WrittenFiles(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+        } catch (IOException e) {
+            throw new UserError(
+                    "The topology is written, but " + GITIGNORE + " cannot be: " + e.getMessage()
+                            + ". Add these patterns to it: " + String.join(" ", IGNORE_PATTERNS),
+                    e);
+        }
+    }
+
     private void updateGitignore(WrittenFiles result) throws IOException {
         if (!exists(GITIGNORE)) {
             create(GITIGNORE, ignoreBlock(IGNORE_PATTERNS));

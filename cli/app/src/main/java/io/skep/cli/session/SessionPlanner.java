@@ -163,6 +163,10 @@ public final class SessionPlanner {
         plannedTopology = Optional.of(result.topology());
         WarningSelection selection = loaded.warningSelection();
         session.reporter().select(selection);
+        WorkspaceVariables variables = new WorkspaceVariables(
+                session.skep(),
+                loaded,
+                session.options().variables().inputs(session.skep().directory()));
         List<Diagnostic> found = new ArrayList<>(checkResults);
         if (result.plan().isPresent() && !hasErrors(found)) {
             found.addAll(checkPolicies(result, loaded));
@@ -174,15 +178,11 @@ public final class SessionPlanner {
                 UnsharedKeys.check(result.plan().get(), () -> session.store().load())
                         .ifPresent(found::add);
             }
-            found.addAll(new WorkspaceVariables(
-                            session.skep(),
-                            loaded,
-                            session.options().variables().inputs(session.skep().directory()))
-                    .check(
-                            result.plan().get(),
-                            () -> session.lastLoadedState()
-                                    .flatMap(state -> state.resource(Cluster.ADDRESS))
-                                    .map(ResourceState::spec)));
+            found.addAll(variables.check(
+                    result.plan().get(),
+                    () -> session.lastLoadedState()
+                            .flatMap(state -> state.resource(Cluster.ADDRESS))
+                            .map(ResourceState::spec)));
             NewRisks risks = new NewRisks(
                     result,
                     loaded.problems(),
@@ -198,6 +198,7 @@ public final class SessionPlanner {
         all.addAll(result.plan().isEmpty() ? result.diagnostics().list() : List.of());
         all.removeIf(warning -> found.stream().anyMatch(error -> repeatsAsError(error, warning)));
         all.addAll(found);
+        variables.adviceForFailedPlan().forEach(step -> session.skep().advice().add(List.of(step)));
         List<Diagnostic> errors = all.stream().filter(Diagnostic::isError).toList();
         all.removeIf(warning -> ServiceWarnings.IMAGE_NOT_RESOLVED.matches(warning)
                 && errors.stream().anyMatch(error -> error.hint().equals(warning.hint())));

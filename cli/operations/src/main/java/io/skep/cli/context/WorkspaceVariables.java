@@ -92,6 +92,14 @@ public record WorkspaceVariables(SkepCommand skep, LoadedTopology loaded, List<V
         return hazards;
     }
 
+    /** Returns the step to take first if a plan has failed with the variable file of another workspace. */
+    public List<NextStep> adviceForFailedPlan() {
+        return checkPassedFiles().stream()
+                .map(hazard ->
+                        NextStep.manual(hazard.detail() + " " + hazard.hint().orElseThrow()))
+                .toList();
+    }
+
     private List<Diagnostic> checkPassedFiles() {
         Workspace current = skep.workspace();
         List<Diagnostic> hazards = new ArrayList<>();

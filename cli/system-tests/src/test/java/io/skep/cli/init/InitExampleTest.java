@@ -124,6 +124,16 @@ class InitExampleTest {
         assertThat(directory.resolve(file)).hasContent("mine");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ssh://ann@192.0.2.1", "-driver=simulated -compose=compose.yaml"})
+    void a_topology_that_is_no_example_keeps_variables_out_of_git_too(String arguments) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), "services: { web: { image: 'web:1' } }");
+
+        runSuccessfully(("init " + arguments).split(" "));
+
+        assertThat(Files.readAllLines(directory.resolve(".gitignore"))).contains("*.skepvars", ".env", ".env.*");
+    }
+
     @Test
     void the_readme_and_gitignore_of_an_existing_repository_keep_their_content() throws IOException {
         Files.writeString(directory.resolve("README.md"), "mine");

@@ -1,5 +1,6 @@
 package io.skep.cli.command.workflow;
 
+import io.skep.cli.init.ExampleWriter;
 import io.skep.cli.init.InitSummary;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.starter.ComposeStarter;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "A provider without a signing key is installed only if SKEP_UNSIGNED_PROVIDERS lists it.",
             "A new topology deploys a Compose file, comes from an example, or lists existing hosts. It overwrites no file.",
             "With -compose and no hosts, it adds the application to the existing topology, in a new file.",
-            "An example adds its patterns to .gitignore."
+            "A new topology adds the state, saved plans, variable files and env files to .gitignore."
         },
         footer = {
             "  skep init -compose=compose.yaml -site=app.example.org=web:3000 root@192.0.2.1",
@@ -185,6 +186,7 @@ public final class InitCommand extends ChildCommand {
             print(writeForCompose(StarterHost.existing(hosts, managerHosts)), notes, keyTasks(hosts));
         } else {
             files.write(outputFile, GeneratedFiles.format(outputFile, topologyOf(hosts, managerHosts)));
+            new ExampleWriter(skep().directory()).ignoreSecretFiles();
             String written = "Wrote " + outputFile + ": " + Wording.count(hosts.size(), "host") + ", including "
                     + Wording.count(managerHosts.size(), "manager") + ".";
             out().println(summary().notes(written, notes)
@@ -194,7 +196,9 @@ public final class InitCommand extends ChildCommand {
     }
 
     private StarterReport writeForCompose(List<StarterHost> hosts) {
-        return compose.write(starter(), outputFile, hosts);
+        StarterReport report = compose.write(starter(), outputFile, hosts);
+        new ExampleWriter(skep().directory()).ignoreSecretFiles();
+        return report;
     }
 
     private StarterReport addToTopology() {

@@ -131,6 +131,8 @@ class WorkspaceFilesTest extends TwoWorkspacesFixture {
             ExpectedWarnings.assertRaised(TopologyWarnings.VARIABLES_OF_OTHER_WORKSPACE, refusal);
             assertThat(refusal).contains("pass " + STAGING);
         }
+        assertThat(unwrappedOutput(8, "plan", PRODUCTION, "-var-file=staging.skepvars", "-replace=host.a"))
+                .contains("only manager", "in order: staging.skepvars has the variables of workspace");
         write("sale.skepvars", "site = \"sale\"");
         succeed("apply", "-auto-approve", PRODUCTION, "-var-file=sale.skepvars");
     }
