@@ -58,6 +58,11 @@ public interface ReadContext {
         throw new IllegalStateException("this context has no " + type.getSimpleName());
     }
 
+    /** Returns how many hosts to work on at a time. With 1, the order of the calls is fixed. */
+    default int parallelism() {
+        return 1;
+    }
+
     /** Returns the current time. */
     Instant now();
 

@@ -2,6 +2,7 @@ package io.skep.swarm.service;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.Effect;
@@ -93,9 +94,17 @@ public record UpdateService(
     @RequiresEffect(Effect.StopsTasks.class)
     static Entries update(EngineApi manager, ApplyContext context, Address address, Entries desired, Entries removed)
             throws RemoteException, InterruptedException {
-        SwarmService service = SwarmService.require(manager, ObjectNames.dockerName(address));
-        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
-        ServiceReferences references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
+        SwarmService service;
+        ServiceReferences references;
+        try (FanOut.Pending<SwarmService, RemoteException> read =
+                FanOut.start(() -> SwarmService.require(manager, ObjectNames.dockerName(address)))) {
+            if (context.parallelism() == 1) {
+                read.get();
+            }
+            ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, desired);
+            references = ServiceReferences.resolve(manager, context, ServiceSpec.of(desired));
+            service = read.get();
+        }
         String id = service.id();
         ServiceRequestOptions options = ServiceRequestOptions.of(manager, context, address, desired, service.image());
         if (!context.followsPlanning()

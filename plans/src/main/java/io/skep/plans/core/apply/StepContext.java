@@ -137,6 +137,11 @@ record StepContext(
     }
 
     @Override
+    public int parallelism() {
+        return view.parallelism();
+    }
+
+    @Override
     public PreloadStatus preloadStatus(String image) {
         return view.preloadStatus(image);
     }

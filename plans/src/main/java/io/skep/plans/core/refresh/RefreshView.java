@@ -75,6 +75,11 @@ public record RefreshView(
     }
 
     @Override
+    public int parallelism() {
+        return context.parallelism();
+    }
+
+    @Override
     public Instant now() {
         return context.clock().now();
     }

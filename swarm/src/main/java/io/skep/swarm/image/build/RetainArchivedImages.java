@@ -72,7 +72,7 @@ public record RetainArchivedImages(Address address) implements ObjectStep, Step.
         List<Address> nodes = context.outputs(Kinds.NODE).keySet().stream()
                 .filter(node -> context.reachability(node.host()).engineAnswers() && !context.isBeingRemoved(node))
                 .toList();
-        FanOut.map(nodes, node -> {
+        FanOut.map(nodes, context.parallelism(), node -> {
             try {
                 retainOn(context, HostEngines.api(context, node), releases);
             } catch (RemoteException e) {

@@ -66,7 +66,7 @@ public record KeepServiceImage(Address address, Entries spec) implements ObjectS
                 .filter(node -> !context.reachability(node.host()).isSilent()
                         && !context.outputs(node.node()).equals(Entries.NONE))
                 .toList();
-        FanOut.map(answering, node -> keepOn(context, node)).stream()
+        FanOut.map(answering, context.parallelism(), node -> keepOn(context, node)).stream()
                 .flatMap(List::stream)
                 .forEach(failure -> context.warnNow(ProgressWarnings.IMAGE_UNAVAILABLE, ErrorText.of(failure)));
         return Entries.NONE;

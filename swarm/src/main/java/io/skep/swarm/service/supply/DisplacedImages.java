@@ -46,7 +46,7 @@ public final class DisplacedImages {
         Collection<List<SwarmService>> byImage = services.stream()
                 .collect(Collectors.groupingBy(SwarmService::image, TreeMap::new, Collectors.toList()))
                 .values();
-        FanOut.map(List.copyOf(byImage), sharing -> {
+        FanOut.map(List.copyOf(byImage), context.parallelism(), sharing -> {
             for (SwarmService service : sharing) {
                 bringTo(context, others, service, node, force);
             }

@@ -49,7 +49,7 @@ public record ImageCheck(ReadContext context, List<NodeView> members) {
     /** Asks the nodes at the same time. One whose host has stopped answering holds nothing up. */
     static List<Address> lacking(ReadContext context, ImageName image, List<Address> nodes)
             throws RemoteException, InterruptedException {
-        List<List<Address>> answers = FanOut.map(nodes, node -> {
+        List<List<Address>> answers = FanOut.map(nodes, context.parallelism(), node -> {
             try {
                 return ImageView.find(HostEngines.reader(context, node), image).isEmpty() ? List.of(node) : List.of();
             } catch (RemoteException e) {

@@ -36,7 +36,7 @@ public final class ImageDelivery {
         }
         ImageSource source = ImageSource.of(context, need.image());
         RegistryAuth auth = need.auth(context);
-        FanOut.map(lacking, node -> {
+        FanOut.map(lacking, context.parallelism(), node -> {
             source.supply(context, node, auth);
             return node;
         });
