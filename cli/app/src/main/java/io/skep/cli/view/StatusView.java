@@ -6,6 +6,7 @@ import io.skep.cli.health.ClusterReading;
 import io.skep.cli.health.HostCondition;
 import io.skep.cli.health.HostHealth;
 import io.skep.cli.health.ServiceCondition;
+import io.skep.cli.health.StackRelease;
 import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.view.message.ReleaseNames;
@@ -46,9 +47,9 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         return Stream.of(
                         problems.wrap(renderExpiry().strip()),
                         renderCompactly(hostTable()),
-                        renderCompactly(serviceTable(services)),
+                        renderCompactly(serviceTable(services)).stripTrailing()
+                                + renderReleases(shownReleases(), problems),
                         renderCompactly(scheduleTable(services)),
-                        renderReleases(problems),
                         new VolumesView(health.inputs().now()).status(cluster.volumes()),
                         new LegacySwarmView(cluster.legacy()).text(),
                         problems.text(allIsWell()),
@@ -63,18 +64,28 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         return renderExpiry()
                 + renderHosts()
                 + cluster.swarm().map(StatusView::renderSwarm).orElse("")
-                + renderReleases(problems)
+                + renderReleases(StackRelease.listIn(cluster.state()), problems)
                 + new VolumesView(health.inputs().now()).status(cluster.volumes())
                 + new LegacySwarmView(cluster.legacy()).text()
                 + (health.problems().isEmpty() ? "\n" : "\nNeeds attention:\n\n")
                 + problems.text("No drift.");
     }
 
-    private String renderReleases(ProblemsView problems) {
-        List<String> lines = ReleaseNames.ofState(cluster.state());
-        return lines.isEmpty()
+    /** Returns the releases, except for the live one of a module's proxy, which the user did not write. */
+    private List<StackRelease> shownReleases() {
+        Set<String> proxies = ProxiedSite.proxiesIn(cluster.state());
+        return StackRelease.listIn(cluster.state()).stream()
+                .filter(each -> each.standing() != StackRelease.Standing.LIVE
+                        || !proxies.contains(each.subject().name()))
+                .toList();
+    }
+
+    private static String renderReleases(List<StackRelease> releases, ProblemsView problems) {
+        return releases.isEmpty()
                 ? ""
-                : "\n" + problems.wrap(String.join("\n", lines)).stripTrailing() + "\n";
+                : "\n"
+                        + problems.wrap(String.join("\n", ReleaseNames.of(releases)))
+                                .stripTrailing() + "\n";
     }
 
     private String renderExpiry() {

@@ -36,9 +36,9 @@ public final class ReleaseNames {
             ReleaseSubject subject, long number, Optional<GitCommit> commit, Optional<Release> replaced) {}
 
     /** Returns the lines of {@code status}. */
-    public static List<String> ofState(State state) {
+    public static List<String> of(List<StackRelease> releases) {
         return lines(
-                StackRelease.listIn(state),
+                releases,
                 StackRelease::subject,
                 each -> describe(each.release())
                         + switch (each.standing()) {

@@ -60,6 +60,11 @@ public record ProxiedSite(String domain, String proxy, String service) {
                 servicesIn(state).stream().collect(Collectors.toMap(ResourceState::address, ResourceState::spec)));
     }
 
+    /** Returns the names of the proxies that were applied with a site. */
+    public static Set<String> proxiesIn(State state) {
+        return listIn(state).stream().map(ProxiedSite::proxy).collect(Collectors.toSet());
+    }
+
     private static List<ResourceState> servicesIn(State state) {
         return state.resources().values().stream()
                 .filter(resource -> resource.address().is(Kinds.SERVICE))
