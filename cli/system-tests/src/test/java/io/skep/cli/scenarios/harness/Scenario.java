@@ -4,6 +4,7 @@ import io.skep.cli.scenarios.invariants.AdviceWorks;
 import io.skep.cli.scenarios.invariants.Invariant;
 import io.skep.cli.simulation.DisasterRun;
 import io.skep.cli.simulation.SimulationHarness;
+import io.skep.cli.simulation.releases.ReleaseRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,8 @@ public record Scenario(List<Operation> operations) {
     public Optional<Violation> run(String name, Runnable onKill) throws InterruptedException {
         if (operations.stream().anyMatch(operation -> operation.verb().equals("follow"))) {
             return runDisasters();
+        } else if (startsWith(ReleaseRun.FIRST_VERB)) {
+            return ReleaseRun.run(operations);
         }
         try (SimulationHarness trial = new SimulationHarness(name)) {
             List<Invariant> invariants = Invariant.all();
@@ -183,10 +186,15 @@ public record Scenario(List<Operation> operations) {
         return smaller;
     }
 
-    /** A disaster scenario builds its swarm first, and a change needs a topology. */
+    /** A scenario of disasters or releases builds its swarm first, and a change needs a topology. */
     private boolean needsFirstOperation() {
-        return operations.getFirst().verb().equals("follow")
+        return startsWith("follow")
+                || startsWith(ReleaseRun.FIRST_VERB)
                 || operations.stream().anyMatch(operation -> operation.verb().equals("change"));
+    }
+
+    private boolean startsWith(String verb) {
+        return operations.getFirst().verb().equals(verb);
     }
 
     @Override

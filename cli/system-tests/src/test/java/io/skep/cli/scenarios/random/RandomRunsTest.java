@@ -147,6 +147,11 @@ public class RandomRunsTest {
     }
 
     @Test
+    void invariants_hold_while_stacks_are_rolled_back_and_images_go_missing() throws Exception {
+        runSeries(new Series("releasing", ReleaseScenarios::scenario, Math.ceilDiv(RUNS, 12)));
+    }
+
+    @Test
     void invariants_hold_with_commands_between_applies() throws Exception {
         runSeries(new Series("commanding", CommandScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }
