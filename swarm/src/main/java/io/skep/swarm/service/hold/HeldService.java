@@ -83,12 +83,18 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                 Stream<String> earlier = Stream.concat(
                         image.filter(Image::isHeld).map(Image::bad).stream(),
                         undone.stream().filter(_ -> good.isPresent()).map(SwarmService::image));
+                // This rollback may restore the image that an earlier one took back. That is no edit of the topology.
+                Optional<Image> restored = image.filter(Image::isHeld)
+                        .filter(held -> images.judge(service, held) == ImageVersions.Version.ROLLED_BACK)
+                        .flatMap(_ -> goodImage)
+                        .map(name -> images.describe(service, name, goodImage));
                 image = Stream.concat(
                                 Stream.of(last),
                                 earlier.map(name -> images.describe(service, Values.text(name), goodImage)))
                         .filter(Image::isHeld)
                         .filter(candidate -> images.judge(service, candidate) == ImageVersions.Version.ROLLED_BACK)
                         .findFirst()
+                        .or(() -> restored)
                         .or(() -> Optional.of(last));
             }
             String goodName = image.map(Image::good).orElse("");

@@ -135,9 +135,10 @@ public final class RollbackOperation {
         return !KeptReleases.hasOwnSecrets(state.record(), target.number());
     }
 
-    /** Returns whether the rollback sets a hold. The release that the topology was last applied as needs none. */
+    /** Returns whether the rollback sets a hold. The newest release needs none, unless it undoes the edits of a hold. */
     public boolean holds() {
-        return target.number() != state.record().lastNumber();
+        return target.number() != state.record().lastNumber()
+                || state.services().stream().anyMatch(member -> HeldValues.in(member.spec()).isPresent());
     }
 
     private boolean isWhole() {
