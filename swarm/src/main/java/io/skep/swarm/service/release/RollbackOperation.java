@@ -138,7 +138,8 @@ public final class RollbackOperation {
     /** Returns whether the rollback sets a hold. The newest release needs none, unless it undoes the edits of a hold. */
     public boolean holds() {
         return target.number() != state.record().lastNumber()
-                || state.services().stream().anyMatch(member -> HeldValues.in(member.spec()).isPresent());
+                || state.services().stream()
+                        .anyMatch(member -> HeldValues.in(member.spec()).isPresent());
     }
 
     private boolean isWhole() {

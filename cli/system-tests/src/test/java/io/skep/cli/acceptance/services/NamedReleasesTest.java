@@ -128,8 +128,8 @@ class NamedReleasesTest {
 
         String commit() throws InterruptedException {
             Shell shell = new Shell(directory, Map.of("GIT_CONFIG_GLOBAL", "/dev/null"));
-            shell.succeed("git add . && git -c user.name=%1$s -c user.email=%1$s@example.com commit -m Edit"
-                    .formatted(user));
+            shell.succeed(
+                    "git add . && git -c user.name=%1$s -c user.email=%1$s@example.com commit -m Edit".formatted(user));
             return shell.succeed("git rev-parse HEAD").substring(0, 7);
         }
     }
@@ -234,7 +234,9 @@ class NamedReleasesTest {
 
         assertThat(status).contains(commit).doesNotContain(commit + "-dirty");
         assertThat(others).as(status).noneMatch(status::contains);
-        assertThat(on("a", "docker service ps --filter desired-state=running --format '{{.Image}}' shop_web shop_worker"))
+        assertThat(on(
+                        "a",
+                        "docker service ps --filter desired-state=running --format '{{.Image}}' shop_web shop_worker"))
                 .containsOnly(IMAGE + ":v" + reply.charAt(0));
         awaitReply(reply);
     }

@@ -30,13 +30,13 @@ final class HoldKeepsValues implements ReleaseInvariant {
             hold = command.succeeded() ? Hold.NONE : hold;
             return Optional.empty();
         }
-        boolean hasNewCode =
-                command.isApply() && !command.files().images().equals(filesAtRollback.images());
+        boolean hasNewCode = command.isApply() && !command.files().images().equals(filesAtRollback.images());
         if (hasNewCode && hold != Hold.NONE) {
             hold = command.succeeded() ? Hold.NONE : Hold.UNKNOWN;
         }
         return switch (hold) {
-            case NONE -> command.isApply() && command.succeeded() ? compare(command, command.files()) : Optional.empty();
+            case NONE ->
+                command.isApply() && command.succeeded() ? compare(command, command.files()) : Optional.empty();
             case HELD -> checkHeld(command);
             case UNKNOWN -> Optional.empty();
         };
@@ -69,7 +69,7 @@ final class HoldKeepsValues implements ReleaseInvariant {
     private Optional<String> compare(ObservedCommand command, StackValues expected) {
         return command.after().values().equals(expected)
                 ? Optional.empty()
-                : Optional.of("with the hold " + hold + ", the swarm has " + command.after().values() + ", and not "
-                        + expected);
+                : Optional.of("with the hold " + hold + ", the swarm has "
+                        + command.after().values() + ", and not " + expected);
     }
 }

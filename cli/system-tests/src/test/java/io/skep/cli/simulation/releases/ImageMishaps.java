@@ -33,7 +33,8 @@ final class ImageMishaps {
     /** Pushes the images that are new. */
     void push(StackValues files) {
         for (String image : files.images().byKey().values()) {
-            String pushed = withDigest.computeIfAbsent(image, _ -> image + "@" + world.registry().push(image));
+            String pushed = withDigest.computeIfAbsent(
+                    image, _ -> image + "@" + world.registry().push(image));
             if (StackProject.crashes(image)) {
                 world.swarms().forEach(swarm -> swarm.crashes(image, "panic"));
                 world.swarms().forEach(swarm -> swarm.crashes(pushed, "panic"));
@@ -79,7 +80,8 @@ final class ImageMishaps {
         return values.images().byKey().values().stream()
                 .allMatch(image -> (isReachable && isLoggedIn && !deleted.contains(image))
                         || world.names().stream()
-                                .allMatch(host -> world.engine(host).images().has(withDigest.getOrDefault(image, image))));
+                                .allMatch(host ->
+                                        world.engine(host).images().has(withDigest.getOrDefault(image, image))));
     }
 
     private void expireLogin() {

@@ -75,7 +75,8 @@ public final class ReleaseRun implements AutoCloseable {
                 Operation.event("release", ":web=last :worker=last"),
                 Operation.command("plan -detailed-exitcode"));
         try (ReleaseRun run = new ReleaseRun()) {
-            for (Operation operation : Stream.concat(operations.stream(), ending.stream()).toList()) {
+            for (Operation operation :
+                    Stream.concat(operations.stream(), ending.stream()).toList()) {
                 if (run.violations.isEmpty()) {
                     run.perform(operation);
                 }
@@ -129,9 +130,10 @@ public final class ReleaseRun implements AutoCloseable {
     private ObservedCommand check(Operation operation, String line, Optional<KnownRelease> target) {
         observer.startCommand(project.shape().setting("token"));
         Snapshot before = observer.snapshot();
-        boolean canHaveImages = target.map(release -> images.canBeHad(release.versions().getFirst()))
-                .orElseGet(() -> images.canBeHad(before.values())
-                        && (!line.equals(APPLY) || images.canBeHad(project.values())));
+        boolean canHaveImages = target.map(
+                        release -> images.canBeHad(release.versions().getFirst()))
+                .orElseGet(() ->
+                        images.canBeHad(before.values()) && (!line.equals(APPLY) || images.canBeHad(project.values())));
         StringWriter output = new StringWriter();
         Optional<Integer> exitCode = execute(line, operation.lifetime(), output);
         observer.observe();
@@ -188,7 +190,8 @@ public final class ReleaseRun implements AutoCloseable {
         return output.toString()
                 .lines()
                 .filter(line -> line.contains("\"releases\":"))
-                .flatMap(line -> JsonMapper.shared().readTree(line).findPath("releases").valueStream())
+                .flatMap(line ->
+                        JsonMapper.shared().readTree(line).findPath("releases").valueStream())
                 .filter(release -> release.path("state").asString().matches("live|held"))
                 .mapToLong(release -> release.path("number").asLong())
                 .findFirst()

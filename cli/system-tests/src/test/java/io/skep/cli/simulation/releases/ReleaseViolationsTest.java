@@ -46,7 +46,16 @@ class ReleaseViolationsTest {
         api.updateService(id, _ -> spec);
 
         ObservedCommand update = new ObservedCommand(
-                "apply", Optional.of(1), "", GOOD, Optional.empty(), false, at(GOOD), at(GOOD), true, observer.traces());
+                "apply",
+                Optional.of(1),
+                "",
+                GOOD,
+                Optional.empty(),
+                false,
+                at(GOOD),
+                at(GOOD),
+                true,
+                observer.traces());
         assertThat(new ImagesComeFirst().findViolation(update).isPresent()).isEqualTo(violates);
     }
 

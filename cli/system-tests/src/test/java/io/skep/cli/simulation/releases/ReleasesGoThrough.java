@@ -21,7 +21,9 @@ final class ReleasesGoThrough implements ReleaseInvariant {
             return Optional.of("the command met a bug");
         } else if (command.output().contains(TopologyShape.SECRET_PREFIX)) {
             return Optional.of("the command printed a password");
-        } else if (command.isApply() && command.succeeded() && crashes(command.after().values())) {
+        } else if (command.isApply()
+                && command.succeeded()
+                && crashes(command.after().values())) {
             return Optional.of("the apply succeeded, and left " + command.after());
         } else if (!command.failed() || !command.canHaveImages()) {
             return Optional.empty();
@@ -30,7 +32,10 @@ final class ReleasesGoThrough implements ReleaseInvariant {
                     .filter(_ -> isRelease || wasSettled);
         }
         boolean wentBack = command.after().isConverged()
-                && command.after().values().code().equals(command.before().values().code());
+                && command.after()
+                        .values()
+                        .code()
+                        .equals(command.before().values().code());
         return wentBack || !wasSettled
                 ? Optional.empty()
                 : Optional.of("the release failed, and left " + command.after() + " in place of " + command.before());

@@ -27,7 +27,8 @@ final class RollbackIsWhole implements ReleaseInvariant {
     }
 
     private static Optional<String> findDifference(KnownRelease release, ObservedCommand command) {
-        return command.after().isConverged() && release.isRestoredIn(command.after().values())
+        return command.after().isConverged()
+                        && release.isRestoredIn(command.after().values())
                 ? Optional.empty()
                 : Optional.of("the swarm has " + command.after() + ", and not " + release);
     }

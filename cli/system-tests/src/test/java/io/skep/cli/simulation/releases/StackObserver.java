@@ -23,8 +23,8 @@ final class StackObserver {
     /** The swarm shows no secret's content. A new secret has what the file had at the time. */
     private final Map<String, String> tokenBySecretId = new HashMap<>();
 
-    private final SortedMap<String, TaskTrace> traces = new TreeMap<>(
-            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+    private final SortedMap<String, TaskTrace> traces =
+            new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     private Set<String> earlierTasks = Set.of();
     private Map<String, JsonNode> specs = Map.of();
     private String token = "";
@@ -69,7 +69,8 @@ final class StackObserver {
             return false;
         }
         revision = now;
-        objects("secrets").forEach(secret -> tokenBySecretId.putIfAbsent(secret.path("ID").asString(), token));
+        objects("secrets")
+                .forEach(secret -> tokenBySecretId.putIfAbsent(secret.path("ID").asString(), token));
         traceTasks();
         Map<String, JsonNode> previous = specs;
         specs = services().stream().collect(Collectors.toMap(SwarmService::name, SwarmService::spec));
@@ -125,13 +126,16 @@ final class StackObserver {
         String prefix = service.name().replace("shop_", "") + ".";
         JsonNode container = service.spec().at("/TaskTemplate/ContainerSpec");
         Map<String, String> values = new HashMap<>();
-        values.put(prefix + "image", new ImageName(service.image()).withoutDigest().text());
+        values.put(
+                prefix + "image", new ImageName(service.image()).withoutDigest().text());
         for (JsonNode variable : container.path("Env")) {
             String[] nameAndValue = variable.asString().split("=", 2);
             values.put(prefix + nameAndValue[0], nameAndValue[1]);
         }
         for (JsonNode secret : container.path("Secrets")) {
-            values.put(prefix + "token", tokenBySecretId.getOrDefault(secret.path("SecretID").asString(), "?"));
+            values.put(
+                    prefix + "token",
+                    tokenBySecretId.getOrDefault(secret.path("SecretID").asString(), "?"));
         }
         if (prefix.equals("web.")) {
             values.put("web.replicas", service.replicas().orElseThrow().toString());

@@ -21,13 +21,11 @@ import java.util.TreeMap;
 record StackProject(TopologyShape shape) {
     static final String REGISTRY = "registry.example.com";
 
-    private static final TopologyShape DEFAULTS =
-            TopologyShape.parse(":web=1 :worker=1 :COLOR=1 :token=1 :replicas=2 :order=stop-first :keep_image=false");
+    private static final String DEFAULTS =
+            ":web=1 :worker=1 :COLOR=1 :token=1 :replicas=2 :order=stop-first :keep_image=false ";
 
     static StackProject of(String settings) {
-        TopologyShape shape = TopologyShape.parse(settings);
-        DEFAULTS.settings().forEach(shape.settings()::putIfAbsent);
-        return new StackProject(shape);
+        return new StackProject(TopologyShape.parse(DEFAULTS + settings));
     }
 
     StackProject edited(String settings) {

@@ -36,8 +36,8 @@ record StackValues(SortedMap<String, String> byKey) {
     /** Returns these values, with those in which an edit differs from its original. */
     StackValues withEdits(StackValues original, StackValues edited) {
         SortedMap<String, String> values = new TreeMap<>(byKey);
-        values.putAll(edited.only(key -> !edited.get(key).equals(original.get(key)) || key.endsWith(".replicas"))
-                .byKey);
+        values.putAll(
+                edited.only(key -> !edited.get(key).equals(original.get(key)) || key.endsWith(".replicas")).byKey);
         return new StackValues(values);
     }
 

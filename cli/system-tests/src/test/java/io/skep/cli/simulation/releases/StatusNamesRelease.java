@@ -41,9 +41,9 @@ final class StatusNamesRelease implements ReleaseInvariant {
                 .limit(KEPT)
                 .filter(release -> release.getKey() != live || !isSettled)
                 .map(release -> new KnownRelease(
-                                release.getKey(),
-                                List.copyOf(release.getValue()),
-                                isSettled && !mayBeHeld && release.getKey().equals(predecessors.get(live))))
+                        release.getKey(),
+                        List.copyOf(release.getValue()),
+                        isSettled && !mayBeHeld && release.getKey().equals(predecessors.get(live))))
                 .toList();
     }
 
