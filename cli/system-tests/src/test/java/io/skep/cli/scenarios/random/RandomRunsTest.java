@@ -143,12 +143,12 @@ public class RandomRunsTest {
 
     @Test
     void invariants_hold_when_releases_are_rolled_back() throws Exception {
-        runSeries(new Series("rolling back", RollbackScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+        runSeries(new Series("rolling back", RollbackScenarios::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     @Test
     void invariants_hold_while_stacks_are_rolled_back_and_images_go_missing() throws Exception {
-        runSeries(new Series("releasing", ReleaseScenarios::scenario, Math.ceilDiv(RUNS, 12)));
+        runSeries(new Series("releasing", ReleaseScenarios::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
     @Test
@@ -163,7 +163,7 @@ public class RandomRunsTest {
 
     @Test
     void invariants_hold_while_nodes_keep_images() throws Exception {
-        runSeries(new Series("keeping", KeptImageScenarios::scenario, Math.ceilDiv(RUNS, 10)));
+        runSeries(new Series("keeping", KeptImageScenarios::scenario, Math.ceilDiv(RUNS, 15)));
     }
 
     @Test

@@ -15,7 +15,9 @@ final class ReleasesGoThrough implements ReleaseInvariant {
     public Optional<String> findViolation(ObservedCommand command) {
         boolean wasSettled = isSettled;
         boolean isRelease = command.isApply() || command.target().isPresent();
-        isSettled = isRelease && (command.changedSpec() || command.succeeded()) ? command.succeeded() : isSettled;
+        if (isRelease && (command.changedSpec() || command.succeeded())) {
+            isSettled = command.succeeded();
+        }
         if (command.exitCode().equals(Optional.of(ExitCode.BUG.number()))
                 || (!command.wasKilled() && command.output().contains("a bug in skep"))) {
             return Optional.of("the command met a bug");
