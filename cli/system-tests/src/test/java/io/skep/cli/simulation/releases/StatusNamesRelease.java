@@ -67,7 +67,7 @@ final class StatusNamesRelease implements ReleaseInvariant {
 
     private Optional<String> checkNew(long named, ObservedCommand command) {
         StackValues values = command.after().values();
-        if (named <= (versions.isEmpty() ? 0 : versions.lastKey()) || !command.isApply() || command.failed()) {
+        if (named <= (versions.isEmpty() ? 0 : versions.lastKey()) || !command.isApply()) {
             return Optional.of("this command cannot have made it");
         } else if (!values.withoutReplicas().equals(command.files().withoutReplicas())
                 || !command.after().isConverged()) {
