@@ -56,7 +56,7 @@ class JsonProgressTest {
                         "\"type\":\"change_summary\",\"changes\":{\"add\":1,\"change\":0,\"import\":0,\"remove\":0,"
                                 + "\"operation\":\"plan\"},\"impact\":{\"drains\":[],\"undrained_restarts\":[],\"restart_causes\":{},\"hosts\":[],"
                                 + "\"services\":[],\"services_complete\":true,\"unplaceable\":[],\"left_behind\":[],\"volumes\":[],\"quorum\":null,\"losses\":[]},"
-                                + "\"silent_hosts\":[],\"deferred_changes\":[],\"unselected_changes\":[]}");
+                                + "\"releases\":[],\"silent_hosts\":[],\"deferred_changes\":[],\"unselected_changes\":[]}");
     }
 
     @Test

@@ -143,7 +143,7 @@ public class RandomRunsTest {
 
     @Test
     void invariants_hold_when_releases_are_rolled_back() throws Exception {
-        runSeries(new Series("rolling back", RollbackScenarios::scenario, Math.ceilDiv(RUNS, 20)));
+        runSeries(new Series("rolling back", RollbackScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
     @Test
@@ -163,7 +163,7 @@ public class RandomRunsTest {
 
     @Test
     void invariants_hold_while_nodes_keep_images() throws Exception {
-        runSeries(new Series("keeping", KeptImageScenarios::scenario, Math.ceilDiv(RUNS, 15)));
+        runSeries(new Series("keeping", KeptImageScenarios::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
     @Test

@@ -43,7 +43,7 @@ class PlanJsonTest {
                         "before_sensitive":false,"after_sensitive":false}},\
                         "silent_hosts":[],"deferred_changes":[],"unselected_changes":[],\
                         "impact":{"drains":[],"undrained_restarts":[],"restart_causes":{},"hosts":[],"services":[],"services_complete":true,"unplaceable":[],"left_behind":[],"volumes":[],"quorum":null,"losses":[]},\
-                        "warnings":[],"accepted_warnings":[],"applyable":true,"complete":true,"errored":false}""");
+                        "releases":[],"warnings":[],"accepted_warnings":[],"applyable":true,"complete":true,"errored":false}""");
     }
 
     @Test
