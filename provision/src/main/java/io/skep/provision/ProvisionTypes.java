@@ -10,6 +10,7 @@ import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
 import io.skep.provision.engine.EngineSurvey;
 import io.skep.provision.engine.EngineType;
+import io.skep.provision.engine.NameBuilds;
 import io.skep.provision.engine.rules.ImageStoreWarnings;
 import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.MembersKeepStorage;
@@ -66,7 +67,7 @@ public final class ProvisionTypes {
         return Stream.concat(
                         Stream.of(
                                 new EngineType(),
-                                new ArchiveType(),
+                                new ArchiveType(NameBuilds::plan),
                                 new AuthorityType(),
                                 new ClientType(),
                                 new FirewallType(),

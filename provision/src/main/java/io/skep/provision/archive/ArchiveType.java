@@ -2,6 +2,7 @@ package io.skep.provision.archive;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Declared;
+import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.RefreshTarget;
@@ -20,13 +21,15 @@ import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The {@code archive} resource type: an image archive in the format that {@code docker load} reads, stored on the
  * machine that runs skep.
  */
-public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
+public final class ArchiveType implements Declared, Diffing, Sandboxed, Rehearsable {
 
     /** The resource kind, as it appears in addresses. */
     public static final String KIND = Kinds.ARCHIVE;
@@ -38,6 +41,22 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
                     "build",
                     new Type.ListOf(new Type.Text(), /* ordered= */ true),
                     "A command that creates the file if it is missing. Runs in the topology's directory."));
+
+    /** The internal output with the names of the builds, which the step after a build computes. */
+    public static final String BUILD_NAMES = "build_names";
+
+    private static final Entries NAMES_UNKNOWN = Entries.of(Map.of(BUILD_NAMES, Value.NOTHING));
+
+    private final BiFunction<Address, PlanContext, List<Step>> afterBuild;
+
+    public ArchiveType() {
+        this((_, _) -> List.of());
+    }
+
+    /** Creates a type with the function that plans the steps after a build. */
+    public ArchiveType(BiFunction<Address, PlanContext, List<Step>> afterBuild) {
+        this.afterBuild = afterBuild;
+    }
 
     @Override
     public String kind() {
@@ -76,7 +95,16 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
     public Observed read(ReadContext context, RefreshTarget target) {
         Entries spec = target.spec();
         ArchiveFile file = ArchiveFile.of(context, target.address(), spec);
-        return file.isComplete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
+        boolean changes =
+                target.desired().filter(desired -> !desired.equals(spec)).isPresent();
+        return file.isComplete()
+                ? new Observed.Present(spec, changes ? NAMES_UNKNOWN : Entries.NONE)
+                : new Observed.Absent();
+    }
+
+    @Override
+    public Entries plannedOutputs(Change change, Observed observed, String lineage) {
+        return NAMES_UNKNOWN;
     }
 
     /**
@@ -95,12 +123,18 @@ public final class ArchiveType implements Declared, Sandboxed, Rehearsable {
 
     @Override
     public List<Step> createSteps(Change.Create create, PlanContext context) {
-        return List.of(new BuildArchive(create.address(), create.after(), /* rebuild= */ false));
+        return withAfterBuild(
+                List.of(new BuildArchive(create.address(), create.after(), /* rebuild= */ false)), context);
     }
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return rebuildSteps(update.address(), update.before(), update.after());
+        return withAfterBuild(rebuildSteps(update.address(), update.before(), update.after()), context);
+    }
+
+    private List<Step> withAfterBuild(List<Step> build, PlanContext context) {
+        return Stream.concat(build.stream(), afterBuild.apply(build.getLast().address(), context).stream())
+                .toList();
     }
 
     @Override

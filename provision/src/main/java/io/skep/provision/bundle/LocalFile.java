@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,6 +67,24 @@ public record LocalFile(Path path, String displayName, Optional<BundleEntry> bun
         }
         return new LocalFile(
                 bundle.path(part.get()), name.get() + " in " + file, Optional.of(new BundleEntry(bundle, part.get())));
+    }
+
+    /**
+     * Returns the image ID that each tag has once the archives are loaded in this order. An archive that cannot be read has no tag.
+     * The step that loads it reports why.
+     */
+    public static Map<String, String> idsByTag(Path directory, List<String> archives) {
+        Map<String, String> ids = new LinkedHashMap<>();
+        for (String archive : archives) {
+            try (LocalFile file = open(directory, archive)) {
+                file.images()
+                        .images()
+                        .forEach(image -> image.tags().forEach(tag -> ids.put(ImageTag.normalize(tag), image.id())));
+            } catch (IOException _) {
+                // The other archives still count.
+            }
+        }
+        return ids;
     }
 
     private static String filePath(String reference) {

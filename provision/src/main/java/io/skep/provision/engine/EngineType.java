@@ -431,6 +431,7 @@ public final class EngineType
                 Map.entry("CheckContainerStart", CheckContainerStart.class),
                 Map.entry("RecordContainers", RecordContainers.class),
                 Map.entry("StartContainers", StartContainers.class),
+                Map.entry("NameBuilds", NameBuilds.class),
                 Map.entry("PreloadImages", PreloadImages.class),
                 Map.entry("RestartForSettings", RestartForSettings.class),
                 Map.entry("RebootHost", RebootHost.class),

@@ -14,9 +14,9 @@ import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -98,22 +98,11 @@ public final class PreloadedImages {
                 .known()) {
             tags.addAll(LocalFile.partName(archive)
                     .map(image -> Set.of(ImageTag.normalize(image)))
-                    .orElseGet(() -> tagsIn(archive)));
+                    .orElseGet(() -> LocalFile.idsByTag(context.directory(), List.of(archive))
+                            .keySet()));
             complete &= !needsBuild(archive);
         }
         return new Contents(tags, complete);
-    }
-
-    /** An archive that cannot be read provides no image. The step that loads it reports why. */
-    private Set<String> tagsIn(String archive) {
-        try (LocalFile file = LocalFile.open(context.directory(), archive)) {
-            return file.images().images().stream()
-                    .flatMap(image -> image.tags().stream())
-                    .map(ImageTag::normalize)
-                    .collect(Collectors.toSet());
-        } catch (IOException _) {
-            return Set.of();
-        }
     }
 
     private boolean needsBuild(String file) {

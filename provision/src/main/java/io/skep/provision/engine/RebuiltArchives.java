@@ -1,7 +1,5 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
@@ -9,8 +7,6 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.image.RebuiltTags;
-import io.skep.plans.remote.ReadOnlyConnection;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
@@ -19,175 +15,186 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ArchiveSpec;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
-import io.skep.provision.engine.daemon.EngineOutputs;
-import io.skep.provision.engine.daemon.EngineStatus;
-import io.skep.provision.engine.images.OverriddenTags;
-import io.skep.provision.engine.images.PresentImages;
+import io.skep.provision.engine.ArchiveBuilds.Loader;
 import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.EnginePart;
-import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Rolls out an archive that was rebuilt under its old tag. The engines give the new image a {@linkplain RebuiltTags name of its own},
- * and the services get that name. A tag that has never been rebuilt stays as it is written.
+ * and the services get that name. A tag that has never been rebuilt stays as it is written. If the apply builds the
+ * archive, the name is unknown until {@link NameBuilds} has run.
  */
 public final class RebuiltArchives implements PlannedImplication {
 
     @Override
     public Topology assume(Topology topology, SortedMap<Address, ResourceState> state) {
-        Map<String, String> names = new TreeMap<>();
-        Address.ofKind(state, Kinds.ENGINE).values().forEach(engine -> names.putAll(RebuiltTags.in(engine.spec())));
-        return withNames(
-                topology,
-                names,
-                engine -> state.containsKey(engine)
-                        ? RebuiltTags.in(state.get(engine).spec()).keySet()
-                        : Set.of());
+        Map<Address, Map<String, String>> names = new TreeMap<>();
+        Address.ofKind(state, Kinds.ENGINE)
+                .forEach((address, engine) -> names.put(address, RebuiltTags.in(engine.spec())));
+        return withNames(topology, new ArchiveBuilds(names, Set.of()));
     }
 
-    /** A rebuilt archive is new code, so a hold must see its name. */
+    /** A rebuilt archive is new code, so a hold must see its name. An archive that is not built yet may be the same code. */
     @Override
     public Topology revise(Topology topology, State state, Draft draft) throws InterruptedException {
         boolean hasHold = state.releases().values().stream()
                 .anyMatch(record -> record.hold().isPresent());
-        return hasHold ? addTo(topology, state.resources(), draft) : topology;
+        return hasHold && unbuiltArchives(draft.changes()).isEmpty()
+                ? addTo(topology, state.resources(), draft)
+                : topology;
     }
 
     @Override
     public Topology addTo(Topology topology, SortedMap<Address, ResourceState> state, Draft draft)
             throws InterruptedException {
-        List<Address> engines = Address.ofKind(topology.resources(), Kinds.NODE).keySet().stream()
-                .map(Address::engine)
-                .filter(engine -> EngineSpec.of(topology.spec(engine)).mayPreload()
-                        || topology.spec(engine).get(BundledEngine.BUNDLE_KEY) instanceof Entries)
-                .toList();
-        if (engines.isEmpty() || Address.ofKind(state, Kinds.NODE).isEmpty()) {
+        boolean hasArchives = Address.ofKind(topology.resources(), Kinds.ENGINE).values().stream()
+                .anyMatch(engine -> EngineSpec.of(engine.spec()).mayPreload()
+                        || engine.spec().get(BundledEngine.BUNDLE_KEY) instanceof Entries);
+        if (!hasArchives || Address.ofKind(state, Kinds.NODE).isEmpty()) {
             return topology;
         }
-        ReadContext reads = draft.reads();
         PlanContext plan = draft.changes();
-        Set<String> rebuilt = new TreeSet<>();
-        for (ResourceState engine : Address.ofKind(state, Kinds.ENGINE).values()) {
-            rebuilt.addAll(RebuiltTags.in(engine.spec()).keySet());
-            rebuilt.addAll(EngineOutputs.of(engine.outputs()).replacedTags());
+        Map<String, Address> unbuilt = unbuiltArchives(plan);
+        List<Loader> loaders = loadingEngines(plan).stream()
+                .map(engine -> loaderOf(engine, plan, unbuilt.keySet()))
+                .toList();
+        ArchiveBuilds builds = ArchiveBuilds.read(draft.reads(), loaders, draft.parallelism());
+        Map<Address, String> waiting = tagsOfServices(topology);
+        waiting.values().retainAll(builds.unsettled());
+        waiting.keySet()
+                .removeIf(service -> Values.textOf(plan.storedSpec(service), "image")
+                        .orElse("")
+                        .contains("@"));
+        if (waiting.isEmpty()) {
+            return withNames(topology, builds);
         }
-        FanOut.map(engines, draft.parallelism(), engine -> replacedOn(engine, reads, plan))
-                .forEach(rebuilt::addAll);
-        if (rebuilt.isEmpty()) {
-            return topology;
-        }
-
-        Map<List<String>, Optional<Map<String, String>>> idsByArchives = new HashMap<>();
-        Map<Address, Set<String>> tagsByEngine = new HashMap<>();
-        Map<String, SortedSet<String>> ids = new TreeMap<>();
-        for (Address engine : engines) {
-            Optional<Map<String, String>> found = idsByArchives.computeIfAbsent(
-                    archivesOf(engine, plan), archives -> idsByTag(reads, plan, archives));
-            if (found.isEmpty()) {
-                // What the archives hold is not known, so the services keep the builds that they have.
-                return assume(topology, state);
-            }
-            tagsByEngine.put(engine, found.get().keySet());
-            found.get()
-                    .forEach((tag, id) ->
-                            ids.computeIfAbsent(tag, _ -> new TreeSet<>()).add(id));
-        }
-        Map<String, String> names = new TreeMap<>();
-        ids.keySet().retainAll(rebuilt);
-        ids.forEach((tag, builds) -> names.put(tag, RebuiltTags.ofBuild(tag, builds)));
-        return withNames(topology, names, engine -> tagsByEngine.getOrDefault(engine, Set.of()));
-    }
-
-    private static List<String> archivesOf(Address engine, PlanContext plan) {
-        return EngineSpec.of(plan.spec(engine).orElse(Entries.NONE)).preload().known();
-    }
-
-    /** Returns the ID that each tag has once the archives are loaded, or empty if one is missing or about to be built. */
-    private static Optional<Map<String, String>> idsByTag(ReadContext reads, PlanContext plan, List<String> archives) {
-        Map<String, String> ids = new TreeMap<>();
-        for (String archive : archives) {
-            try (LocalFile file = LocalFile.open(reads.directory(), archive)) {
-                file.images()
-                        .images()
-                        .forEach(image -> image.tags().forEach(tag -> ids.put(ImageTag.normalize(tag), image.id())));
-            } catch (IOException _) {
-                return Optional.empty();
+        SortedMap<Address, Resource> resources =
+                new TreeMap<>(withNames(topology, builds).resources());
+        Address last = buildLast(
+                resources,
+                loaders.stream()
+                        .flatMap(loader -> loader.unbuilt().stream())
+                        .distinct()
+                        .map(unbuilt::get)
+                        .toList());
+        waiting.forEach((service, tag) -> set(
+                resources,
+                service,
+                "image",
+                NameBuilds.lookUp(last, tag, topology.spec(service).get("image"))));
+        for (Loader loader : loaders) {
+            Set<String> tags = LocalFile.idsByTag(draft.reads().directory(), loader.archives())
+                    .keySet();
+            if (!loader.unbuilt().isEmpty() || !Collections.disjoint(waiting.values(), tags)) {
+                Value names = NameBuilds.lookUp(last, loader.engine().toString(), Value.NOTHING);
+                set(resources, loader.engine(), RebuiltTags.ATTRIBUTE, names);
             }
         }
-        return Optional.of(ids).filter(_ -> archives.stream().noneMatch(archive -> isBuiltBy(plan, archive)));
+        return topology.with(resources);
     }
 
-    private static boolean isBuiltBy(PlanContext plan, String file) {
-        return plan.addresses(Kinds.ARCHIVE).stream()
-                .flatMap(archive -> plan.change(archive).valuesAfter().stream())
-                .anyMatch(spec -> ArchiveSpec.of(spec).file().is(file));
+    /** Returns the engines of the nodes that have archives. */
+    static List<Address> loadingEngines(PlanContext plan) {
+        return plan.desiredAddresses(Kinds.NODE).stream()
+                .map(Address::engine)
+                .filter(engine ->
+                        EngineSpec.of(plan.spec(engine).orElse(Entries.NONE)).mayPreload())
+                .toList();
     }
 
-    /** Returns the tags that have another image on a node than its archives are about to give them. */
-    private static Set<String> replacedOn(Address engine, ReadContext reads, PlanContext plan)
-            throws InterruptedException {
-        boolean loads = plan.isStored(engine.node())
-                && reads.reachability(engine.host()).engineAnswers()
-                && plan.differences(engine).stream()
-                        .map(EnginePart::topLevelAttribute)
-                        .anyMatch(EngineSpec.PRELOAD::equals);
-        Set<String> replaced = new TreeSet<>();
-        if (!loads) {
-            return replaced;
+    private static Loader loaderOf(Address engine, PlanContext plan, Set<String> unbuilt) {
+        List<String> archives =
+                EngineSpec.of(plan.spec(engine).orElseThrow()).preload().known();
+        return new Loader(
+                engine,
+                archives,
+                archives.stream().filter(unbuilt::contains).toList(),
+                RebuiltTags.in(plan.storedSpec(engine)),
+                plan.isStored(engine.node())
+                        && plan.differences(engine).stream()
+                                .map(EnginePart::topLevelAttribute)
+                                .anyMatch(EngineSpec.PRELOAD::equals));
+    }
+
+    /** Returns the archives that the plan builds, by their files. */
+    private static Map<String, Address> unbuiltArchives(PlanContext plan) {
+        Map<String, Address> byFile = new TreeMap<>();
+        plan.addresses(Kinds.ARCHIVE)
+                .forEach(archive -> plan.change(archive)
+                        .valuesAfter()
+                        .flatMap(spec -> ArchiveSpec.of(spec).file().known())
+                        .ifPresent(file -> byFile.put(file, archive)));
+        return byFile;
+    }
+
+    /** Makes one of the archives wait for the others, and returns it. */
+    private static Address buildLast(SortedMap<Address, Resource> resources, List<Address> archives) {
+        Set<Address> needed = new HashSet<>();
+        Deque<Address> queue = new ArrayDeque<>(archives);
+        while (!queue.isEmpty()) {
+            Stream.ofNullable(resources.get(queue.remove()))
+                    .flatMap(resource -> resource.dependencies().stream())
+                    .filter(needed::add)
+                    .forEach(queue::add);
         }
-        List<String> archives = archivesOf(engine, plan);
-        OverriddenTags overridden = OverriddenTags.read(reads.directory(), archives);
-        try {
-            ReadOnlyConnection host = reads.connectReadOnly(engine.host());
-            PresentImages images = PresentImages.read(
-                    host.prefetch(List.of(PresentImages.COMMAND), List.of()), EngineStatus.read(host));
-            for (String archive : archives) {
-                if (LocalFile.exists(reads.directory(), archive) && !isBuiltBy(plan, archive)) {
-                    try (LocalFile file = LocalFile.open(reads.directory(), archive)) {
-                        replaced.addAll(images.replacedTags(host, file, overridden.in(archive)));
-                    }
-                }
-            }
-        } catch (RemoteException | IOException _) {
-            // The step that loads the archives reports the cause, or records the tags that it has replaced.
-        }
-        return replaced;
+        Address last = archives.stream()
+                .filter(archive -> !needed.contains(archive))
+                .findFirst()
+                .orElseThrow();
+        List<Address> others =
+                archives.stream().filter(archive -> !archive.equals(last)).toList();
+        resources.computeIfPresent(last, (_, archive) -> archive.dependingOn(others));
+        return last;
     }
 
-    private static Topology withNames(
-            Topology topology, Map<String, String> names, Function<Address, Set<String>> tagsOfEngine) {
-        if (names.isEmpty()) {
+    private static void set(SortedMap<Address, Resource> resources, Address address, String attribute, Value value) {
+        resources.computeIfPresent(
+                address,
+                (_, resource) -> resource.withSpec(resource.spec().with(attribute, value))
+                        .dependingOnOriginsOf(value));
+    }
+
+    private static Topology withNames(Topology topology, ArchiveBuilds builds) {
+        Map<String, String> byTag = builds.byTag();
+        if (byTag.isEmpty()) {
             return topology;
         }
         SortedMap<Address, Resource> resources = new TreeMap<>(topology.resources());
-        Address.ofKind(topology.resources(), Kinds.ENGINE).forEach((address, engine) -> {
-            SortedMap<String, String> own = new TreeMap<>(names);
-            own.keySet().retainAll(tagsOfEngine.apply(address));
-            if (!own.isEmpty()) {
-                resources.put(
-                        address, engine.withSpec(engine.spec().with(RebuiltTags.ATTRIBUTE, Values.textEntries(own))));
+        builds.names().forEach((engine, names) -> {
+            if (!names.isEmpty()) {
+                set(resources, engine, RebuiltTags.ATTRIBUTE, Values.textEntries(new TreeMap<>(names)));
             }
         });
+        tagsOfServices(topology).forEach((service, tag) -> {
+            if (byTag.containsKey(tag)) {
+                set(resources, service, "image", Values.text(byTag.get(tag)));
+            }
+        });
+        return topology.with(resources);
+    }
+
+    /** Returns the tag of each service that an archive may supply. */
+    private static Map<Address, String> tagsOfServices(Topology topology) {
+        Map<Address, String> tags = new TreeMap<>();
         Address.ofKind(topology.resources(), Kinds.SERVICE).forEach((address, service) -> {
             if (service.spec().get("image") instanceof Value.Text(String image)
                     && !image.contains("@")
                     && !followsRegistry(service.spec())) {
-                String name = names.getOrDefault(ImageTag.normalize(image), image);
-                resources.put(address, service.withSpec(service.spec().with("image", Values.text(name))));
+                tags.put(address, ImageTag.normalize(image));
             }
         });
-        return topology.with(resources);
+        return tags;
     }
 
     /** Many Compose files say {@code pull_policy: always}, so a stack prefers an archive all the same. */

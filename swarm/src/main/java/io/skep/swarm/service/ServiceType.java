@@ -350,7 +350,6 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
         if (ServiceSpec.of(after).mode().isJob() || ServiceUpdate.replacesTasks(update)) {
             AwaitDependencies.plan(address, after, context).ifPresent(steps::add);
         }
-        NameFirstImage.before(update, context).ifPresent(steps::add);
         Entries spec = ForcedUpdates.markChange(IgnoredFields.forUpdate(update, context), update.differences());
         steps.add(new UpdateService(
                 address,
@@ -394,7 +393,6 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("LiftHold", LiftHold.class),
                 Map.entry("MarkRollback", MarkRollback.class),
                 Map.entry("RollBackService", RollBackService.class),
-                Map.entry("NameFirstImage", NameFirstImage.class),
                 Map.entry("PruneImages", PruneImages.class),
                 Map.entry("RetainArchivedImages", RetainArchivedImages.class),
                 Map.entry("CheckServiceImage", BringImage.class),

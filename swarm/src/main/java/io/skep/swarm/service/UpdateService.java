@@ -19,9 +19,11 @@ import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
+import io.skep.swarm.image.build.FirstImage;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseGuard;
 import io.skep.swarm.service.hold.HiddenValues;
+import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.release.MarkRollback;
 import io.skep.swarm.service.release.OldReleases;
 import io.skep.swarm.service.release.PlannedReleases;
@@ -30,6 +32,7 @@ import io.skep.swarm.service.rollout.FailedPull;
 import io.skep.swarm.service.rollout.FirstRun;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import io.skep.swarm.service.rollout.ServiceRequestOptions;
+import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.spec.ForcedUpdates;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.RemovedFields;
@@ -116,6 +119,7 @@ public record UpdateService(
         }
         DatabaseGuard.check(
                 context, manager, address, ServiceSpec.of(options.spec()), Optional.of(service), options.auth());
+        boolean leavesMovedTag = replacesTasks(context) && bringFirstImage(context, manager, service);
         FirstRun.discardIfFailed(manager, context, service);
         Optional<ScheduledJob> scheduled = ScheduledJob.read(manager, service);
         boolean failedJob = JobRun.isFailedJob(manager, service);
@@ -135,6 +139,10 @@ public record UpdateService(
                             if (!keepsTasks) {
                                 leaveDeposedNetworksIfSlow(context, spec, references);
                             }
+                            if (leavesMovedTag) {
+                                // Swarm would go back to the tag, which has the new image by now.
+                                FailureAction.leaveToSkep(spec);
+                            }
                             ForcedUpdates.ensureRestart(new SwarmService(current).spec(), spec, desired);
                             return forceIfStuck(new SwarmService(current), spec, blocked);
                         },
@@ -142,6 +150,19 @@ public record UpdateService(
                         options.auth(),
                         keepsTasks);
         return service.outputs();
+    }
+
+    /** Returns whether a service would go back to a {@link FirstImage}, which its nodes then have. */
+    private static boolean bringFirstImage(ApplyContext context, EngineApi manager, SwarmService service)
+            throws RemoteException, InterruptedException {
+        Optional<FirstImage> first = FirstImage.keptFor(context, service);
+        if (first.isPresent()) {
+            ImageDelivery.toEligibleNodes(
+                    context,
+                    manager,
+                    new ImageNeed(first.get().name(), Placement.of(service), /* usesCredentials= */ false));
+        }
+        return first.isPresent();
     }
 
     private static boolean replacesTasks(ApplyContext context) {

@@ -2,11 +2,8 @@ package io.skep.provision.engine.images;
 
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.provision.archive.ImageArchive;
-import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.warning.EngineWarnings;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,26 +32,14 @@ public record OverriddenTags(List<Conflict> conflicts) {
         }
         Map<String, Holder> holders = new HashMap<>();
         for (String archive : archives.reversed()) {
-            for (ImageArchive.Image image : imagesIn(directory, archive)) {
-                for (String name : image.tags()) {
-                    String tag = ImageTag.normalize(name);
-                    Holder last = holders.computeIfAbsent(tag, _ -> new Holder(archive, image.id()));
-                    if (!last.id().equals(image.id()) && !last.archive().equals(archive)) {
-                        conflicts.add(new Conflict(tag, archive, last.archive()));
-                    }
+            LocalFile.idsByTag(directory, List.of(archive)).forEach((tag, id) -> {
+                Holder last = holders.computeIfAbsent(tag, _ -> new Holder(archive, id));
+                if (!last.id().equals(id)) {
+                    conflicts.add(new Conflict(tag, archive, last.archive()));
                 }
-            }
+            });
         }
         return new OverriddenTags(conflicts);
-    }
-
-    /** An archive that cannot be read has no tag. The step that loads it reports why. */
-    private static List<ImageArchive.Image> imagesIn(Path directory, String archive) {
-        try (LocalFile file = LocalFile.open(directory, archive)) {
-            return file.images().images();
-        } catch (IOException _) {
-            return List.of();
-        }
     }
 
     /** Returns the tags that an archive loses. */

@@ -53,7 +53,9 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         EngineHost host = EngineHost.of(context, address);
         List<String> loaded = new ArrayList<>();
-        List<String> archives = EngineSpec.of(context.resolve(spec)).preload().require();
+        Entries resolved = context.resolve(spec);
+        Map<String, String> names = RebuiltTags.in(resolved);
+        List<String> archives = EngineSpec.of(resolved).preload().require();
         OverriddenTags overridden = OverriddenTags.read(context.directory(), archives);
         // Check that every archive is readable first. Loading one archive may overwrite a tag that belongs to a later
         // archive, which must then be loaded too in order to restore the tag.
@@ -76,11 +78,10 @@ public record PreloadImages(Address address, Entries spec) implements StepOnHost
                 throw cannotPreload(host, archive, e);
             }
         }
-        for (Map.Entry<String, String> build : RebuiltTags.in(spec).entrySet()) {
+        for (Map.Entry<String, String> build : names.entrySet()) {
             tag(host, build.getKey(), build.getValue());
         }
-        if (!RebuiltTags.in(spec)
-                .keySet()
+        if (!names.keySet()
                 .containsAll(replaced.stream()
                         .filter(tag -> !before.replacedTags().contains(tag))
                         .toList())) {

@@ -128,6 +128,7 @@ public record RetainArchivedImages(Address address) implements ObjectStep, Step.
     /** Another service may be about to get it. */
     private static boolean isPresentBuild(ApplyContext context, ImageName name) {
         return context.outputs(Kinds.ENGINE).keySet().stream()
-                .anyMatch(engine -> RebuiltTags.in(context.plannedSpec(engine)).containsValue(name.text()));
+                .anyMatch(engine -> RebuiltTags.in(context.resolveDeferred(context.plannedSpec(engine)))
+                        .containsValue(name.text()));
     }
 }

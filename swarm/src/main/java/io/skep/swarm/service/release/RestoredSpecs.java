@@ -1,24 +1,20 @@
 package io.skep.swarm.service.release;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
-import io.skep.swarm.image.ImageName;
+import io.skep.swarm.image.build.FirstImage;
 import io.skep.swarm.service.writer.WriterUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /** The specs that the latest rollback of a stack gave its services, or was to give them. Not thread-safe. */
 public final class RestoredSpecs {
@@ -66,23 +62,9 @@ public final class RestoredSpecs {
     static SortedMap<String, SwarmService> toRestore(ReadContext context, Optional<KeptRelease> release)
             throws RemoteException {
         SortedMap<String, SwarmService> services = byName(release);
-        services.replaceAll((_, service) -> withReleasedImage(context, service));
+        services.replaceAll((_, service) -> FirstImage.of(context, service)
+                .map(first -> first.restoreIn(service))
+                .orElse(service));
         return services;
-    }
-
-    /** A release that names an archive's tag ran the image that the tag had before it was rebuilt. */
-    private static SwarmService withReleasedImage(ReadContext context, SwarmService kept) {
-        ImageName image = new ImageName(kept.image());
-        Optional<String> tag = context.outputs(Kinds.ENGINE).values().stream()
-                .flatMap(outputs -> Values.textsOf(outputs, RebuiltTags.REPLACED).stream())
-                .filter(replaced -> !image.hasDigest()
-                        && new ImageName(replaced).qualified().equals(image.qualified()))
-                .findFirst();
-        if (tag.isEmpty()) {
-            return kept;
-        }
-        JsonNode document = kept.json().deepCopy();
-        document.withObject("/Spec/TaskTemplate/ContainerSpec").put("Image", RebuiltTags.ofFirst(tag.get()));
-        return new SwarmService(document);
     }
 }

@@ -10,6 +10,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
+import io.skep.swarm.image.build.FirstImage;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.database.DatabaseRollback;
 import io.skep.swarm.service.spec.FailureAction;
@@ -97,7 +98,10 @@ public record AwaitRelease(Address address, Entries spec) implements ObjectStep,
             throw new RemoteException(database.get().reason(), /* retryable= */ false);
         }
         context.note("the release of " + dockerName() + " has failed, so it is rolled back");
-        new WriterUpdate(context, manager, service).rollBack(previous.get());
+        SwarmService restored = FirstImage.keptFor(context, previous.get())
+                .map(first -> first.restoreIn(previous.get()))
+                .orElse(previous.get());
+        new WriterUpdate(context, manager, service).rollBack(restored);
         return true;
     }
 }

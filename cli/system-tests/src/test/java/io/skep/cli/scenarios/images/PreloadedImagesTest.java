@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.Fleet;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
+import io.skep.plans.image.RebuiltTags;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,11 +179,12 @@ class PreloadedImagesTest extends PreloadFixture {
 
         writeArchive("first.tar", "web:1", "b2");
         assertThat(apply(fleet))
-                .containsSubsequence("Load image archives", "Pin service web", "Update service web")
+                .containsSubsequence("Load image archives", "Update service web")
                 .doesNotContain("service db", "Warning");
+        assertThat(imagesOfTasks(fleet)).doesNotContain("web:1-skep-first");
         List<String> second = deployed(fleet);
         writeArchive("first.tar", "web:1", "c3");
-        assertThat(apply(fleet)).doesNotContain("Pin service", "outside of skep");
+        assertThat(apply(fleet)).doesNotContain("outside of skep");
         assertThat(deployed(fleet)).contains("db:1").isNotEqualTo(second);
 
         fleet.runSuccessfully("rollback", "web", "-auto-approve");
@@ -196,17 +200,71 @@ class PreloadedImagesTest extends PreloadFixture {
     }
 
     @Test
-    void an_archive_that_the_apply_rebuilds_is_rolled_out_by_the_next() throws Exception {
+    void a_first_rebuild_that_fails_goes_back_to_the_image_that_ran() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        fleet.edit(ENGINE, PRELOADING_FIRST);
+        apply(fleet);
+        writeArchive("first.tar", "web:1", "b2");
+        fleet.swarm().crashes(RebuiltTags.ofBuild("web:1", new TreeSet<>(Set.of("sha256:b2"))), "broken");
+
+        RunResult result = fleet.run("apply", "-auto-approve");
+
+        assertThat(result.exit()).as(result.out()).isEqualTo(10);
+        assertThat(deployed(fleet)).containsExactly("web:1-skep-first");
+        writeArchive("first.tar", "web:1", "c3");
+        apply(fleet);
+        assertThat(fleet.swarm()
+                        .objects("services")
+                        .getFirst()
+                        .at("/Spec/UpdateConfig/FailureAction")
+                        .asString())
+                .isEqualTo("rollback");
+    }
+
+    @Test
+    void an_archive_that_the_apply_rebuilds_is_rolled_out_by_that_apply() throws Exception {
+        Fleet fleet = fleet(ARCHIVE + WEB + "service \"cache\" { image = \"redis:7\" }\n", "web:1");
+        fleet.edit(ENGINE, PRELOADING);
+        apply(fleet);
+        Set<String> builds = new TreeSet<>();
+
+        writeArchive("first.tar", "web:1", "b2");
+        Files.delete(directory.resolve("web.tar"));
+        assertThat(apply(fleet)).contains("(known after apply)").doesNotContain("service cache", "next apply");
+        builds.addAll(deployed(fleet));
+
+        writeArchive("second.tar", "web:1", "c3");
+        fleet.edit("first.tar", "second.tar");
+        fleet.runSuccessfully("plan", "-out=saved");
+        fleet.runSuccessfully("apply", "saved");
+        builds.addAll(deployed(fleet));
+
+        assertThat(builds)
+                .filteredOn(image -> image.startsWith("web"))
+                .hasSize(2)
+                .allMatch(RebuiltTags::isBuild);
+        assertThat(plan(fleet)).contains("No changes").doesNotContain("outside of skep");
+    }
+
+    @Test
+    void an_archive_that_the_apply_builds_with_the_same_image_restarts_nothing() throws Exception {
         Fleet fleet = fleet(ARCHIVE + WEB, "web:1");
         fleet.edit(ENGINE, PRELOADING);
         apply(fleet);
-        writeArchive("first.tar", "web:1", "b2");
+        List<String> tasks = taskIds(fleet);
         Files.delete(directory.resolve("web.tar"));
 
-        assertThat(fleet.runSuccessfully("apply", "-auto-approve")).contains("The next apply rolls it out");
         apply(fleet);
 
-        assertThat(deployed(fleet)).singleElement().asString().startsWith("web:1-skep-");
+        assertThat(deployed(fleet)).containsExactly("web:1");
+        assertThat(taskIds(fleet)).isNotEmpty().isEqualTo(tasks);
+        assertThat(plan(fleet)).doesNotContain("outside of skep");
+    }
+
+    private static List<String> imagesOfTasks(Fleet fleet) {
+        return fleet.swarm().objects("tasks").stream()
+                .map(task -> task.at("/Spec/ContainerSpec/Image").asString())
+                .toList();
     }
 
     @Test
