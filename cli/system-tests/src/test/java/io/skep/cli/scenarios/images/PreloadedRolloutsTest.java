@@ -61,9 +61,8 @@ class PreloadedRolloutsTest extends PreloadFixture {
 
         fleet.runSuccessfully("apply", "-auto-approve", "-exclude=engine.w[1]");
 
-        assertThat(fleet.world.engine("w-1").writes())
-                .contains("POST /images/load")
-                .doesNotContain("POST /images/create");
+        assertThat(fleet.world.engine("w-1").images().names()).containsExactly("web:2");
+        assertThat(fleet.world.engine("w-1").writes()).doesNotContain("POST /images/create");
         assertThat(deployed(fleet)).containsExactly("web:2");
     }
 
