@@ -95,10 +95,10 @@ public final class ArchiveType implements Declared, Diffing, Sandboxed, Rehearsa
     public Observed read(ReadContext context, RefreshTarget target) {
         Entries spec = target.spec();
         ArchiveFile file = ArchiveFile.of(context, target.address(), spec);
-        boolean changes =
-                target.desired().filter(desired -> !desired.equals(spec)).isPresent();
+        boolean namesAreStale = target.outputs().entries().containsKey(BUILD_NAMES)
+                && target.desired().filter(desired -> !desired.equals(spec)).isPresent();
         return file.isComplete()
-                ? new Observed.Present(spec, changes ? NAMES_UNKNOWN : Entries.NONE)
+                ? new Observed.Present(spec, namesAreStale ? NAMES_UNKNOWN : Entries.NONE)
                 : new Observed.Absent();
     }
 
