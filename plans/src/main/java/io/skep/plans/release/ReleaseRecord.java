@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
  * @param releases the last {@value #KEPT} releases, the oldest first
  * @param live the number of the one that ran whole last; 0 before the first has
  * @param lastNumber the highest number that a release has had, whether it has ended or not
- * @param rollbacks how many rollbacks have begun
+ * @param rollbacks how many rollbacks have begun, apart from those that {@linkplain #returning return} to a hold
  * @param hold present from a rollback until the next release has ended
  */
 public record ReleaseRecord(
@@ -82,6 +82,12 @@ public record ReleaseRecord(
                 .advanced(Set.of(), Set.of());
     }
 
+    /** Returns the record in which these services go back from an unfinished release, and the hold before it goes on as it was. */
+    public ReleaseRecord returning(SortedMap<Address, Entries> awaited) {
+        Transition back = Transition.to(Purpose.ROLLBACK, release(lastGood()).orElseThrow(), awaited);
+        return with(Optional.of(back), hold).advanced(Set.of(), Set.of());
+    }
+
     /** Returns the record in which the live release is all that there is to run. */
     public ReleaseRecord withoutUnfinished() {
         return with(Optional.empty(), hold);
@@ -106,7 +112,8 @@ public record ReleaseRecord(
     public ReleaseRecord withSpecs(BiFunction<Address, Entries, Entries> rewrite) {
         return with(
                 unfinished.map(transition -> transition.withAwaited(rewritten(transition.awaited(), rewrite))),
-                hold.map(held -> held.withUnreached(rewritten(held.unreached(), rewrite))));
+                hold.map(held -> held.withUnreached(rewritten(held.unreached(), rewrite))
+                        .withBeforeFix(rewritten(held.beforeFix(), rewrite))));
     }
 
     private static SortedMap<Address, Entries> rewritten(

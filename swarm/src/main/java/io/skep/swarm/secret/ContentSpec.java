@@ -47,8 +47,6 @@ record ContentSpec(
     /** The name of the field that marks an imported secret whose content skep does not have. */
     static final String UNKNOWN = "unknown";
 
-    private static final List<String> CONTENT = List.of("value", "base64", "template", "driver");
-
     private static final Type TEXT = new Type.Text();
 
     private static final Schema CONFIG = Schema.of(
@@ -147,7 +145,7 @@ record ContentSpec(
     static boolean hasSameContent(Entries first, Entries second, String lineage) {
         SecretDigest digests = new SecretDigest(lineage);
         // Digests are slow, so they are compared only where the values themselves are not equal.
-        return CONTENT.stream()
+        return ContentType.CONTENT.stream()
                 .allMatch(name -> first.get(name).equals(second.get(name))
                         || digests.of(first.get(name)).equals(digests.of(second.get(name))));
     }
@@ -159,7 +157,7 @@ record ContentSpec(
 
     private static String digest(Entries spec, String lineage) {
         SecretDigest digests = new SecretDigest(lineage);
-        return Sha256.hex(CONTENT.stream()
+        return Sha256.hex(ContentType.CONTENT.stream()
                 .map(spec::get)
                 .map(digests::of)
                 .collect(Collectors.joining("\n"))

@@ -40,6 +40,9 @@ import tools.jackson.databind.node.ObjectNode;
  * new object under a new name, updates the services that use it, and then removes the old object.
  */
 public final class ContentType extends SwarmObjectType<SwarmContent> implements Importing, Diffing, Rehearsable {
+    /** The attributes that make up the content of a secret or config. */
+    public static final List<String> CONTENT = List.of("value", "base64", "template", "driver");
+
     private final ContentKind contentKind;
 
     public ContentType(ContentKind contentKind) {

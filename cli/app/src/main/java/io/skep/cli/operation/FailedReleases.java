@@ -26,8 +26,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Takes back the rest of a stack whose release has failed, so that it runs one release. It sets no hold, so the next apply tries
- * the release again.
+ * Takes back the rest of a stack whose release has failed, so that it runs one release. It sets no hold and ends none, so the next
+ * apply tries the release again.
  *
  * @param plan the plan of the apply that has failed
  */

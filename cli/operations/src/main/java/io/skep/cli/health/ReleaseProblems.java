@@ -28,7 +28,8 @@ record ReleaseProblems(HealthInputs inputs) {
                 problems.add(unfinishedRollback(release));
             } else if (release.isHeld()) {
                 problems.add(held(release.subject()));
-            } else if (half.isMixed()) {
+            }
+            if (half.isMixed()) {
                 problems.add(Problem.warning(
                         "release",
                         subjectOf(release.subject()),
@@ -71,10 +72,10 @@ record ReleaseProblems(HealthInputs inputs) {
                 .findFirst();
     }
 
-    /** Returns the services of the held stacks. Their unfinished changes are those that the rollback has taken back. */
+    /** Returns the services of the held stacks. Unless a fix is unfinished, their unfinished changes have been taken back. */
     Set<Address> heldServices() {
         return ReleaseState.allOf(inputs.state()).stream()
-                .filter(ReleaseState::isHeld)
+                .filter(release -> release.isHeld() && !release.isUnfinished())
                 .flatMap(release -> release.services().stream())
                 .map(ReleaseState.Member::address)
                 .collect(Collectors.toSet());

@@ -2,6 +2,7 @@ package io.skep.swarm.service.hold;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
@@ -106,8 +107,25 @@ public final class HeldReleases implements PlannedImplication {
         }
         try {
             if (Managers.findForRefresh(draft.reads()) instanceof Managers.SearchResult.Reached reached) {
-                return read(topology, release, services, draft, reached.engine())
+                Hold hold = release.record().hold().orElseThrow();
+                List<Resource> held = read(
+                                topology, release, hold, release.specsBeforeFix(), services, draft, reached.engine())
                         .revise();
+                if (held.isEmpty()
+                        && !release.hasTriedFix()
+                        && !hold.beforeFix().isEmpty()) {
+                    // A fix was rolled back too. What looks like its successor may be the release before it.
+                    return read(
+                                    topology,
+                                    release,
+                                    hold.asBeforeFix(),
+                                    hold.beforeFix(),
+                                    services,
+                                    draft,
+                                    reached.engine())
+                            .revise();
+                }
+                return held;
             }
         } catch (RemoteException e) {
             services.forEach(service -> draft.report(service, unreadable(release.subject(), ErrorText.of(e))));
@@ -118,17 +136,25 @@ public final class HeldReleases implements PlannedImplication {
     }
 
     private static StackHold read(
-            Topology topology, ReleaseState release, SortedSet<Address> declared, Draft draft, EngineReader manager)
+            Topology topology,
+            ReleaseState release,
+            Hold hold,
+            SortedMap<Address, Entries> beforeFix,
+            SortedSet<Address> declared,
+            Draft draft,
+            EngineReader manager)
             throws RemoteException, InterruptedException {
-        Hold hold = release.record().hold().orElseThrow();
         long rollback = release.record().rollbacks();
         PlanContext changes = draft.changes();
-        ImageVersions images = new ImageVersions(topology, changes, draft.reads());
+        HoldBasis basis = new HoldBasis(
+                changes, beforeFix, new SecretDigest(draft.reads().ownership().lineage()));
+        ImageVersions images = new ImageVersions(topology, basis, draft.reads());
         HeldService.Reader reader = new HeldService.Reader(
                 hold,
                 rollback,
                 latestServices(release, manager, draft.reads()),
                 changes,
+                basis,
                 draft.reads(),
                 manager,
                 images);
@@ -168,7 +194,7 @@ public final class HeldReleases implements PlannedImplication {
             }
             services.add(reader.read(address, topology.spec(address), good));
         }
-        return new StackHold(hold, rollback, services, staying, released, topology, changes, images);
+        return new StackHold(hold, rollback, services, staying, released, topology, changes, basis, images);
     }
 
     private static List<SwarmService> latestServices(ReleaseState release, EngineReader manager, ReadContext reads)

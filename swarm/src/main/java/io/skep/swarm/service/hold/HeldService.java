@@ -15,10 +15,10 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.network.Networks;
+import io.skep.swarm.secret.ContentType;
 import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.release.HeldValues;
 import io.skep.swarm.service.release.HeldValues.Held;
@@ -52,6 +52,7 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
             long rollback,
             List<SwarmService> latest,
             PlanContext draft,
+            HoldBasis basis,
             ReadContext reads,
             EngineReader manager,
             ImageVersions images) {
@@ -64,7 +65,7 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
          */
         HeldService read(Address service, Entries written, Optional<SwarmService> good)
                 throws RemoteException, InterruptedException {
-            Entries stored = draft.storedSpec(service);
+            Entries stored = basis.spec(service);
             Optional<HeldValues> note = HeldValues.in(stored);
             // Once an apply has stored a note of this rollback, the stored spec has the good values.
             boolean isFirst = hold.services().containsKey(service)
@@ -80,8 +81,10 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                 // The topology may still have what an earlier rollback took back, or have returned to the release
                 // before a failed one.
                 Image last = images.describe(service, ServiceSpec.of(bad).rawImage(), goodImage);
+                Optional<Image> heldBefore = image.filter(Image::isHeld)
+                        .map(held -> images.describe(service, Values.text(held.bad()), goodImage));
                 Stream<String> earlier = Stream.concat(
-                        image.filter(Image::isHeld).map(Image::bad).stream(),
+                        heldBefore.map(Image::bad).stream(),
                         undone.stream().filter(_ -> good.isPresent()).map(SwarmService::image));
                 // This rollback may restore the image that an earlier one took back. That is no edit of the topology.
                 Optional<Image> restored = image.filter(Image::isHeld)
@@ -95,11 +98,12 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                         .filter(candidate -> images.judge(service, candidate) == ImageVersions.Version.ROLLED_BACK)
                         .findFirst()
                         .or(() -> restored)
+                        .or(() -> heldBefore.filter(held -> held.isHeld() && !last.isHeld()))
                         .or(() -> Optional.of(last));
             }
             String goodName = image.map(Image::good).orElse("");
             Value keptImage = goodImage
-                    .filter(found -> images.identify(found).equals(goodName))
+                    .filter(found -> ImageVersions.isSame(images.identify(found), goodName))
                     .orElse(ServiceSpec.of(stored).rawImage());
             if (good.isEmpty() || written.equals(Entries.NONE)) {
                 return new HeldService(service, written, List.of(), image, keptImage);
@@ -111,8 +115,9 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                 released.add(ValuePath.valuesOf(valuesOf(version, planned)));
             }
             // The spec of an unfinished update still has what that update was to remove.
-            boolean hidesRemovals =
-                    draft.isPending(service) && !hold.unreached().containsKey(service);
+            boolean hidesRemovals = draft.isPending(service)
+                    && !basis.isOverwritten(service)
+                    && !hold.unreached().containsKey(service);
             List<Held> noted = note.map(HeldValues::values).orElse(List.of());
             SortedSet<ValuePath> held = merge.departures(path -> {
                 boolean isAsReleased = isFirst
@@ -130,10 +135,11 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                     keptImage);
         }
 
-        /** Returns the versions of a service that the swarm remembers from before the rollback. */
+        /** Returns the versions of a service that the swarm remembers from before the rollback. After a fix, its previous spec is none of them. */
         private List<SwarmService> undoneVersions(Address service, Optional<SwarmService> running) {
             Stream<SwarmService> previous = running.stream()
-                    .filter(found -> found.json().has("PreviousSpec"))
+                    .filter(found ->
+                            !basis.isOverwritten(service) && found.json().has("PreviousSpec"))
                     .map(found -> new SwarmService(
                             EngineJson.object().set("Spec", found.json().get("PreviousSpec"))));
             return Stream.concat(
@@ -144,7 +150,7 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
 
         /** Returns the spec of the rolled-back release. If nothing tells it, all that the topology has counts as that release's. */
         private Entries badSpec(Address service, Entries planned, List<SwarmService> undone) {
-            Entries bad = hold.unreached().getOrDefault(service, draft.storedSpec(service));
+            Entries bad = hold.unreached().getOrDefault(service, basis.spec(service));
             boolean isUntold = Values.boolOf(hold.services().getOrDefault(service, Entries.NONE), "unreached")
                             .orElse(false)
                     && !hold.unreached().containsKey(service);
@@ -165,11 +171,13 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
         }
 
         private boolean hasNewContent(Address content) {
-            Optional<String> name =
-                    ObjectOutputs.of(draft.storedOutputs(content)).name();
-            return draft.change(content) instanceof Change.Replace
+            boolean isEdited = basis.isOverwritten(content)
+                    ? basis.differs(content, ContentType.CONTENT.stream())
+                    : draft.change(content) instanceof Change.Replace;
+            return isEdited
                     || (hold.contents().containsKey(content)
-                            && !name.equals(Optional.of(hold.contents().get(content))));
+                            && !basis.name(content)
+                                    .equals(Optional.of(hold.contents().get(content))));
         }
 
         private Entries valuesOf(SwarmService service, Entries planned) throws RemoteException, InterruptedException {

@@ -35,6 +35,7 @@ final class ImageVersions {
 
     private final Topology topology;
     private final PlanContext draft;
+    private final HoldBasis basis;
     private final ReadContext reads;
     private final Map<Address, Optional<BuiltCode>> codes = new HashMap<>();
 
@@ -45,9 +46,10 @@ final class ImageVersions {
         NEW
     }
 
-    ImageVersions(Topology topology, PlanContext draft, ReadContext reads) {
+    ImageVersions(Topology topology, HoldBasis basis, ReadContext reads) {
         this.topology = topology;
-        this.draft = draft;
+        this.draft = basis.draft();
+        this.basis = basis;
         this.reads = reads;
     }
 
@@ -78,7 +80,7 @@ final class ImageVersions {
     }
 
     /** A name without a digest stands for any. */
-    private static boolean isSame(String first, String second) {
+    static boolean isSame(String first, String second) {
         ImageName one = new ImageName(first);
         ImageName other = new ImageName(second);
         return (one.hasDigest() && other.hasDigest())
@@ -125,6 +127,10 @@ final class ImageVersions {
     /** Returns whether the same source would be built in another way. */
     boolean hasNewRecipe(Address build) {
         boolean hasBase = draft.dependencies(build).stream().anyMatch(base -> base.is(Kinds.IMAGE));
+        if (basis.isOverwritten(build)) {
+            return basis.differs(
+                    build, hasBase ? Stream.of(ImageSchema.PRELOAD) : Stream.of(ImageSchema.PRELOAD, ImageSchema.ARGS));
+        }
         return draft.change(build) instanceof Change.Replace
                 || draft.differences(build).stream()
                         .anyMatch(difference -> difference.path().equals(ImageSchema.PRELOAD)
@@ -136,7 +142,7 @@ final class ImageVersions {
         return draft.dependencies(build).stream()
                 .filter(base -> base.is(Kinds.IMAGE))
                 .anyMatch(base -> hasNewBase(base)
-                        || Values.textOf(draft.storedOutputs(base), "name")
+                        || basis.name(base)
                                 .flatMap(this::recorded)
                                 .flatMap(last -> codeOf(base)
                                         .filter(code -> !code.digests().contains(last)))

@@ -36,6 +36,7 @@ record StackHold(
         Set<Address> migrations,
         Topology topology,
         PlanContext draft,
+        HoldBasis basis,
         ImageVersions images) {
 
     /** Returns the stack's services as the plan is to leave them, or none if the hold ends. */
@@ -109,6 +110,11 @@ record StackHold(
         if (holder.isPresent() && !waits && (holder.get().address().equals(address) || !keepsItsImage(address))) {
             spec = spec.with("image", holder.get().goodImage());
             image = holder.get().image();
+        } else if (holder.isPresent()
+                && !waits
+                && images.buildOf(address).filter(basis::isOverwritten).isPresent()) {
+            // The latest build is that of a fix.
+            spec = spec.with("image", ServiceSpec.of(basis.spec(address)).rawImage());
         } else if (image.isPresent() && !waits) {
             image = Optional.of(images.describe(address, images.planned(address), Optional.empty()));
         }
@@ -118,7 +124,7 @@ record StackHold(
 
     /** A rollback leaves some services with the later image, such as one that it has added. No other may get that image. */
     private boolean keepsItsImage(Address service) {
-        Entries stored = draft.storedSpec(service);
+        Entries stored = basis.spec(service);
         boolean goesOn = draft.observed(service) instanceof Observed.Present
                 && !(draft.change(service) instanceof Change.Replace);
         Image own = images.describe(service, ServiceSpec.of(stored).rawImage(), Optional.empty());

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides what a plan's changes mean for the record of one stack: a release, its removal, or nothing. */
 public final class PlannedReleases {
@@ -81,7 +82,7 @@ public final class PlannedReleases {
             return Optional.of(begin(Purpose.REMOVAL, new Release(0, record.live())));
         } else if (holdLasts()) {
             // The edits amend the live release.
-            return Optional.of(record.attempt().isPresent() ? record.withoutUnfinished() : record);
+            return Optional.of(state.hasTriedFix() ? withSpecsBeforeFix(withoutAttempt()) : withoutAttempt());
         }
         Optional<Transition> begun = record.unfinished().filter(Transition::hasBegun);
         boolean changesTasks = changed.keySet().stream().anyMatch(this::isReleased);
@@ -99,13 +100,47 @@ public final class PlannedReleases {
                 .filter(_ -> !isEdited || record.live() == 0)
                 .map(Release::number)
                 .orElse(record.lastNumber() + 1);
-        return Optional.of(begin(Purpose.RELEASE, new Release(number, record.lastGood())));
+        ReleaseRecord next = begin(Purpose.RELEASE, new Release(number, record.lastGood()));
+        return Optional.of(state.isHeld() ? withSpecsBeforeFix(next) : next);
+    }
+
+    /** The services that a fix has begun to change run the live release only once they have converged again. */
+    private ReleaseRecord withoutAttempt() {
+        return record.unfinished(Purpose.RELEASE)
+                .map(fix -> {
+                    SortedMap<Address, Entries> awaited = new TreeMap<>();
+                    state.services().stream()
+                            .filter(service -> fix.begun().contains(service.address()) && !service.isMigration())
+                            .filter(service -> changed.containsKey(service.address())
+                                    || !(context.covers(service.address()) || service.isMarked()))
+                            .forEach(service -> awaited.put(service.address(), Entries.NONE));
+                    return record.returning(awaited);
+                })
+                .orElse(record);
+    }
+
+    /** Gives the hold what it goes by now, before the apply overwrites that in the state. */
+    private ReleaseRecord withSpecsBeforeFix(ReleaseRecord next) {
+        SortedMap<Address, Entries> specs = new TreeMap<>();
+        state.services().forEach(service -> specs.put(service.address(), service.spec()));
+        Stream.concat(record.hold().orElseThrow().contents().keySet().stream(), context.addresses(Kinds.IMAGE).stream())
+                .filter(context::isStored)
+                .forEach(object -> specs.put(
+                        object,
+                        context.storedSpec(object)
+                                .with("name", context.storedOutputs(object).get("name"))));
+        specs.putAll(state.specsBeforeFix());
+        return next.withHold(next.hold().map(hold -> hold.withBeforeFix(specs)));
     }
 
     /** What is unfinished ends without a step if the topology no longer asks for the rest. */
     private Optional<ReleaseRecord> withoutChanges() {
+        if (holdLasts()) {
+            return Optional.of(withoutAttempt())
+                    .filter(next -> state.isUnfinished() && next.unfinished().isEmpty());
+        }
         return record.unfinished()
-                .filter(transition -> transition.hasBegun() && leftOut().isEmpty() && !holdLasts())
+                .filter(transition -> transition.hasBegun() && leftOut().isEmpty())
                 .filter(_ -> services.stream().anyMatch(context::covers))
                 .map(transition -> transition.purpose() == Purpose.RELEASE
                         ? record.begin(transition.withAwaited(new TreeMap<>()))

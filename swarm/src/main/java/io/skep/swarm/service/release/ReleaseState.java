@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,9 +132,29 @@ public record ReleaseState(ReleaseSubject subject, List<Member> services, Releas
                 .contains(service);
     }
 
-    /** Returns whether a rollback holds the stack at an earlier release. A new release ends that with its first change. */
+    /** Returns whether a rollback holds the stack at an earlier release. A new release ends that once it has run whole. */
     public boolean isHeld() {
-        return record.hold().filter(hold -> !hold.lifted()).isPresent() && !isUnfinished();
+        return record.hold().filter(hold -> !hold.lifted()).isPresent();
+    }
+
+    /** Returns whether new code has been tried since the rollback that holds the stack. */
+    public boolean hasTriedFix() {
+        return isHeld() && record.lastNumber() > record.hold().orElseThrow().from();
+    }
+
+    /** Returns the specs that the hold goes by in place of the stored ones, which may be those of a fix. */
+    public SortedMap<Address, Entries> specsBeforeFix() {
+        SortedMap<Address, Entries> specs = new TreeMap<>();
+        if (hasTriedFix()) {
+            specs.putAll(record.hold().orElseThrow().beforeFix());
+            services.stream()
+                    .filter(service -> !service.isPending)
+                    .filter(service -> HeldValues.in(service.spec)
+                            .filter(note -> note.rollback() == record.rollbacks())
+                            .isPresent())
+                    .forEach(service -> specs.remove(service.address));
+        }
+        return specs;
     }
 
     /** Returns the services that a rollback was to take back, if it was interrupted or has failed before they had converged. */

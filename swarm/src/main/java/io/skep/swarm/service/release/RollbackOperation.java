@@ -314,7 +314,7 @@ public final class RollbackOperation {
                 : steps(needsUpdate, /* lifted= */ false);
     }
 
-    /** Returns the steps that take back what a failed release has left, without a hold. There are none if it has left nothing. */
+    /** Returns the steps that take back what a failed release has left, without a new hold. There are none if it has left nothing. */
     public ChosenSteps stepsAfterFailure() {
         return !state.reached().isEmpty() || services.values().stream().anyMatch(ServiceRollback::isNeeded)
                 ? steps(service -> service.getValue().isNeeded(), /* lifted= */ true)

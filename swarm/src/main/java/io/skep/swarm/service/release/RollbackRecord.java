@@ -31,10 +31,13 @@ record RollbackRecord(
         SortedSet<Address> excluded,
         Function<Address, Entries> outputs) {
 
-    /** Returns the record once the rollback of these services has begun. */
+    /** Returns the record once the rollback of these services has begun. A fix that goes back by itself leaves the hold as it was. */
     ReleaseRecord begun(Stream<Member> restoring, boolean lifted) {
         SortedMap<Address, Entries> awaited = new TreeMap<>();
         restoring.forEach(service -> awaited.put(service.address(), Entries.NONE));
+        if (lifted && state.isHeld()) {
+            return state.record().returning(awaited);
+        }
         return state.record()
                 .withHold(Optional.of(hold(lifted)))
                 .begin(Transition.to(Purpose.ROLLBACK, target, awaited));
@@ -60,7 +63,14 @@ record RollbackRecord(
         services.forEach((member, rollback) ->
                 held.put(member.address(), rollback.departures().toEntries()));
         Stream<Entries> specs = Stream.concat(state.services().stream().map(Member::spec), unreached.values().stream());
-        return new Hold(record.lastNumber(), lifted, held, unreached, contentNames(specs, outputs), excluded);
+        return new Hold(
+                record.lastNumber(),
+                lifted,
+                held,
+                unreached,
+                contentNames(specs, outputs),
+                excluded,
+                record.hold().map(Hold::beforeFix).orElseGet(TreeMap::new));
     }
 
     /** Returns the names that the secrets and configs of these specs have in the swarm. */

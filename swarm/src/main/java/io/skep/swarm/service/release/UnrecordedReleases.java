@@ -127,7 +127,8 @@ final class UnrecordedReleases {
                 new TreeMap<>(),
                 RollbackRecord.contentNames(services.stream().map(Member::spec), outputs),
                 those(service ->
-                        !held.contains(service.address()) && markOf(service).number() >= latest.since()));
+                        !held.contains(service.address()) && markOf(service).number() >= latest.since()),
+                new TreeMap<>());
         return new ReleaseRecord(record.releases(), record.live(), from, 0, Optional.empty(), Optional.of(hold))
                 .begin(Transition.to(Purpose.ROLLBACK, record.releases().getFirst(), withoutSpecs(open)));
     }
