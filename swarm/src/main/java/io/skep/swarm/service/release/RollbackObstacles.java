@@ -9,6 +9,8 @@ import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.SwarmContent;
 import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.supply.ImageCheck;
+import io.skep.swarm.service.supply.ImageNeed;
+import io.skep.swarm.service.supply.ImageSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,11 @@ final class RollbackObstacles {
             return Optional.of(
                     "it no longer mounts the volume " + volumes.getFirst() + ", which may be gone or on another host");
         }
-        return images.obstacle(rollback.imageNeed(member.spec()));
+        ImageNeed need = rollback.imageNeed(member.spec());
+        // The cure for a lost build is to build again, but today's source is not that of the earlier release.
+        return need.image().isBuilt()
+                ? images.obstacle(need, images.lacking(need)).map(ImageSource.Obstacle::reason)
+                : images.obstacle(need);
     }
 
     private static List<String> volumesOf(TaskTemplate template) {

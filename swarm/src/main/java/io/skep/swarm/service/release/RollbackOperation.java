@@ -218,7 +218,7 @@ public final class RollbackOperation {
         throw new PreflightFailure(
                 "The swarm does not keep " + target.title() + " of " + state.subject() + ". `skep releases "
                         + state.subject().name() + "` lists what it keeps. Nothing was changed.",
-                APPLY_EARLIER);
+                applyTarget());
     }
 
     /** Returns the variables that stay, if the service is a database that cannot go back. */
@@ -297,8 +297,17 @@ public final class RollbackOperation {
                 obstacles.keySet().stream().map(name -> "-exclude=" + name).collect(Collectors.joining(" "));
         return state.subject().isStack()
                 ? new PreflightFailure(
-                        message + "Nothing was changed. With " + flags + ", the other services go back.", APPLY_EARLIER)
-                : new PreflightFailure(message + "Nothing was changed.", APPLY_EARLIER);
+                        message + "Nothing was changed. With " + flags + ", the other services go back.", applyTarget())
+                : new PreflightFailure(message + "Nothing was changed.", applyTarget());
+    }
+
+    private List<NextStep> applyTarget() {
+        return target.commit()
+                .map(commit -> List.of(
+                        NextStep.manual("Restore the topology and the sources of commit " + commit.brief()
+                                + ", from which release " + target.number() + " was made."),
+                        NextStep.skep("apply")))
+                .orElse(APPLY_EARLIER);
     }
 
     /** Returns steps by which all services go back at once. There are none if that has happened already. */

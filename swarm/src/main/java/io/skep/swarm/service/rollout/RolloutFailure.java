@@ -82,7 +82,7 @@ public final class RolloutFailure {
     /**
      * Returns the tasks that belong to this rollout, which are normally those with the current spec. After a rollback,
      * the previous release has that spec. Of the other tasks, only the most recent failure is then certain to belong to
-     * this rollout, so only that task is returned.
+     * this rollout, so only that task is returned. If it has left the history and the rollback has failed too, that failure stands in.
      */
     private static List<SwarmTask> candidates(EngineReader manager, SwarmService service)
             throws RemoteException, InterruptedException {
@@ -95,9 +95,10 @@ public final class RolloutFailure {
                 .map(SwarmTask::id)
                 .collect(Collectors.toSet());
         return SwarmTask.ofService(manager, service.id()).stream()
-                .filter(task -> !ofPreviousRelease.contains(task.id())
-                        && taskError(task).isPresent())
-                .max(Comparator.comparingLong(SwarmTask::version))
+                .filter(task -> taskError(task).isPresent())
+                .filter(task -> service.isUpdatePaused() || !ofPreviousRelease.contains(task.id()))
+                .max(Comparator.comparing((SwarmTask task) -> !ofPreviousRelease.contains(task.id()))
+                        .thenComparingLong(SwarmTask::version))
                 .stream()
                 .toList();
     }

@@ -130,7 +130,8 @@ class ConsentGateTest {
 
     @Test
     void tasks_without_a_node_refuse_their_own_service_and_no_other() throws IOException {
-        String nowhere = "db: { image: 'db:2', deploy: { placement: { constraints: ['node.labels.disk==ssd'] } } }";
+        String nowhere = "db: { image: 'db:2', deploy: { update_config: { failure_action: pause },"
+                + " placement: { constraints: ['node.labels.disk==ssd'] } } }";
         writeCompose(nowhere);
         assertThat(fleet.runExpecting(8, "plan")).contains(ServiceWarnings.NO_SUITABLE_NODE.label());
 
