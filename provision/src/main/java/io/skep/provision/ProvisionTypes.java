@@ -16,7 +16,6 @@ import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.engine.rules.MembersKeepStorage;
 import io.skep.provision.engine.rules.OverwrittenSettingsWarning;
 import io.skep.provision.engine.rules.OwnersSettingsWarnings;
-import io.skep.provision.engine.rules.PreloadsBeforeServices;
 import io.skep.provision.engine.rules.RestartCauses;
 import io.skep.provision.engine.rules.RollbackWarning;
 import io.skep.provision.engine.rules.VersionWarnings;
@@ -104,7 +103,6 @@ public final class ProvisionTypes {
                 new TunnelCheck(),
                 new TunnelsAroundMembership(),
                 new HandshakesLast(),
-                new PreloadsBeforeServices(),
                 new SigningKeyRule(),
                 new RevocationRule(),
                 new LoginCheck(),

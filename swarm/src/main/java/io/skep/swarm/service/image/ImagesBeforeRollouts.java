@@ -12,6 +12,8 @@ import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookType;
+import io.skep.plans.image.BuiltImages;
+import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -46,7 +48,7 @@ import java.util.stream.Stream;
  * (guarantee 30). The {@code service} blocks count as one stack.
  *
  * <p>A service gets a {@link BringImage} step unless the plan has seen its image on every node that Swarm may pick. A stack's first
- * deployment has no task to lose, so its nodes pull for themselves.
+ * deployment has no task to lose, so its nodes pull for themselves, unless they have yet to load an archive that may have the image.
  */
 public final class ImagesBeforeRollouts implements OrderRule {
 
@@ -77,7 +79,7 @@ public final class ImagesBeforeRollouts implements OrderRule {
 
     private record Shortages(Map<Address, Shortage> byService) {}
 
-    /** The services of a plan that start tasks in a stack that has some to lose. */
+    /** The services of a plan that start tasks in a stack that has some to lose, or from an archive that may be loaded. */
     private record Rollouts(Map<Address, Change> byService) {
 
         static Rollouts among(List<Change> changes) {
@@ -91,7 +93,28 @@ public final class ImagesBeforeRollouts implements OrderRule {
             starting.stream()
                     .filter(change -> running.contains(stackOf(specOf(change))))
                     .forEach(change -> byService.put(change.address(), change));
+            if (changes.stream().anyMatch(Rollouts::loadsArchives)) {
+                changes.stream()
+                        .filter(Rollouts::mayRunArchive)
+                        .forEach(change -> byService.put(change.address(), change));
+            }
             return new Rollouts(byService);
+        }
+
+        private static boolean loadsArchives(Change change) {
+            return change.address().is(Kinds.ENGINE)
+                    && change instanceof Change.Update update
+                    && update.differences().stream()
+                            .map(Difference::path)
+                            .anyMatch(path -> path.startsWith("preload") || path.startsWith(RebuiltTags.ATTRIBUTE));
+        }
+
+        private static boolean mayRunArchive(Change change) {
+            return change.address().is(Kinds.SERVICE)
+                    && change.builds()
+                    && (startsTasks(change) || specOf(change).schedule().isPresent())
+                    && !BuiltImages.isBuilt(specOf(change).rawImage())
+                    && !new ImageName(specOf(change).image().known().orElse("")).hasDigest();
         }
 
         private static boolean startsTasks(Change change) {
@@ -175,7 +198,8 @@ public final class ImagesBeforeRollouts implements OrderRule {
     public static List<Step> plan(Address service, PlanContext context) {
         Change change = context.once(
                         Rollouts.class,
-                        () -> Rollouts.among(context.addresses(Kinds.SERVICE).stream()
+                        () -> Rollouts.among(Stream.of(Kinds.SERVICE, Kinds.ENGINE)
+                                .flatMap(kind -> context.addresses(kind).stream())
                                 .map(context::change)
                                 .toList()))
                 .byService()
@@ -251,6 +275,10 @@ public final class ImagesBeforeRollouts implements OrderRule {
         List<StepGraph.Node> departures = graph.steps().stream()
                 .filter(StepGraph.Node::drainsForDeparture)
                 .toList();
+        List<StepGraph.Node> removals = context.addresses(Kinds.SERVICE).stream()
+                .filter(service -> context.change(service) instanceof Change.Delete)
+                .flatMap(service -> graph.steps(service).stream())
+                .toList();
         List<Diagnostic> errors = new ArrayList<>();
         for (StepGraph.Node delivery : deliveries) {
             Address service = delivery.step().address();
@@ -260,6 +288,10 @@ public final class ImagesBeforeRollouts implements OrderRule {
                     .filter(steps -> !steps.isEmpty())
                     .forEach(steps -> graph.prefer(delivery, steps.getLast()));
             departures.forEach(drain -> avoidOverlap(graph, delivery, drain));
+            if (context.change(service) instanceof Change.Create) {
+                // It may be the successor of a service of another stack, which should run until then.
+                graph.preferAll(removals, delivery);
+            }
             shortageOf(service, context)
                     .flatMap(Shortage::obstacle)
                     .ifPresent(obstacle -> errors.add(Diagnostic.error(

@@ -45,62 +45,50 @@ public sealed interface ImageSource {
      * @param reason a clause
      * @param cure what the user can do, in sentences
      */
-    record Obstacle(String reason, String cure) {
+    record Obstacle(String reason, String cure) {}
 
-        RemoteException toException(Address node, ImageName image, boolean retryable) {
-            return new RemoteException(node.label() + " cannot get " + image.brief() + ": " + reason, retryable)
-                    .advising(NextStep.manual(cure));
+    /** No registry has the image, so a node gets a copy from an engine that has it. */
+    sealed interface FromEngine extends ImageSource {
+        ImageName image();
+
+        /** Returns what the user can do if no engine has the image. */
+        String cure();
+
+        @Override
+        default void supply(ApplyContext context, Address node, RegistryAuth auth)
+                throws RemoteException, InterruptedException {
+            ImageSearch search = ImageSearch.run(context, image());
+            search.source()
+                    .orElseThrow(() -> new RemoteException(
+                                    node.label() + " cannot get " + image().brief() + ": " + search.describeFailure(),
+                                    /* retryable= */ !search.askedAllNodes())
+                            .advising(NextStep.manual(cure())))
+                    .copyTo(context, HostEngines.api(context, node));
+        }
+
+        @Override
+        default Optional<Obstacle> obstacle(ReadContext context, Address node, RegistryAuth auth)
+                throws InterruptedException {
+            ImageSearch search = ImageSearch.run(context, image());
+            return search.source().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(new Obstacle(search.describeFailure(), cure()));
         }
     }
 
     /** skep has built the image, so only its builder and the nodes have it. */
-    record FromBuild(ImageName image) implements ImageSource {
-
+    record FromBuild(ImageName image) implements FromEngine {
         @Override
-        public void supply(ApplyContext context, Address node, RegistryAuth auth)
-                throws RemoteException, InterruptedException {
-            ImageSearch search = ImageSearch.run(context, image);
-            search.source()
-                    .orElseThrow(() -> lost(search).toException(node, image, !search.askedAllNodes()))
-                    .copyTo(context, HostEngines.api(context, node));
-        }
-
-        @Override
-        public Optional<Obstacle> obstacle(ReadContext context, Address node, RegistryAuth auth)
-                throws InterruptedException {
-            ImageSearch search = ImageSearch.run(context, image);
-            return search.source().isPresent() ? Optional.empty() : Optional.of(lost(search));
-        }
-
-        private static Obstacle lost(ImageSearch search) {
-            return new Obstacle(
-                    search.describeFailure(), "Run `skep apply`, which builds the image from its present source.");
+        public String cure() {
+            return "Run `skep apply`, which builds the image from its present source.";
         }
     }
 
-    /** The image is in an archive, which some nodes load. The others get a copy, because a registry may have another image under that tag. */
-    record FromArchive(ImageName image) implements ImageSource {
-
+    /** The image is in an archive, which some nodes load. A registry may have another image under that tag. */
+    record FromArchive(ImageName image) implements FromEngine {
         @Override
-        public void supply(ApplyContext context, Address node, RegistryAuth auth)
-                throws RemoteException, InterruptedException {
-            ImageSearch search = ImageSearch.run(context, image);
-            search.source()
-                    .orElseThrow(() -> notLoaded(search).toException(node, image, /* retryable= */ false))
-                    .copyTo(context, HostEngines.api(context, node));
-        }
-
-        @Override
-        public Optional<Obstacle> obstacle(ReadContext context, Address node, RegistryAuth auth)
-                throws InterruptedException {
-            ImageSearch search = ImageSearch.run(context, image);
-            return search.source().isPresent() ? Optional.empty() : Optional.of(notLoaded(search));
-        }
-
-        private static Obstacle notLoaded(ImageSearch search) {
-            return new Obstacle(
-                    search.describeFailure(),
-                    "Run `skep apply` without -target and -exclude, which loads its archive.");
+        public String cure() {
+            return "Run `skep apply` without -target and -exclude, which loads its archive.";
         }
     }
 

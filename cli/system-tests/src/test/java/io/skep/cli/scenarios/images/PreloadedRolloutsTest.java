@@ -67,6 +67,17 @@ class PreloadedRolloutsTest extends PreloadFixture {
     }
 
     @Test
+    void a_new_service_gets_the_image_of_a_new_archive_on_the_nodes_that_do_not_load_it() throws Exception {
+        Fleet fleet = fleet(WEB, "web:1");
+        fleet.edit(ENGINE + WORKER, PRELOADING_FIRST + WORKER);
+        fleet.world.engine("m").containers().markImageUnpulled("web:1");
+
+        apply(fleet);
+
+        assertThat(fleet.world.engine("m").images().names()).contains("web:1");
+    }
+
+    @Test
     void a_targeted_apply_asks_no_registry_about_an_image_that_only_untargeted_nodes_have() throws Exception {
         Fleet fleet = fleet("", "web:1");
         fleet.edit(ENGINE + WORKER, PRELOADING_FIRST + WORKER);
