@@ -220,8 +220,13 @@ public final class HeldReleases implements PlannedImplication {
     }
 
     private static List<Resource> waiting(Topology topology, ReleaseState release, SortedSet<Address> services) {
-        HeldValues note =
-                new HeldValues(release.record().rollbacks(), List.of(), Optional.empty(), /* waits= */ true, List.of());
+        HeldValues note = new HeldValues(
+                release.record().rollbacks(),
+                List.of(),
+                Optional.empty(),
+                /* waits= */ true,
+                List.of(),
+                /* dropsValue= */ false);
         return services.stream()
                 .map(service -> Objects.requireNonNull(topology.resources().get(service)))
                 .map(service -> service.withSpec(note.addTo(service.spec())))

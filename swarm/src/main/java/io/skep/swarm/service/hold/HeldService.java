@@ -39,8 +39,10 @@ import java.util.stream.Stream;
  * @param spec the topology's spec with those values, but with the topology's image
  * @param image the images of the two releases, if the rolled-back one has changed the service
  * @param goodImage the image to give the service while {@code image} is held
+ * @param dropsValue whether the user has changed a value that was held until now
  */
-record HeldService(Address address, Entries spec, List<Held> values, Optional<Image> image, Value goodImage) {
+record HeldService(
+        Address address, Entries spec, List<Held> values, Optional<Image> image, Value goodImage, boolean dropsValue) {
 
     /**
      * Reads the services of one stack.
@@ -106,7 +108,7 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                     .filter(found -> ImageVersions.isSame(images.identify(found), goodName))
                     .orElse(ServiceSpec.of(stored).rawImage());
             if (good.isEmpty() || written.equals(Entries.NONE)) {
-                return new HeldService(service, written, List.of(), image, keptImage);
+                return new HeldService(service, written, List.of(), image, keptImage, /* dropsValue= */ false);
             }
 
             ValueMerge merge = new ValueMerge(written, planned, stored, valuesOf(good.get(), planned), digests());
@@ -132,7 +134,8 @@ record HeldService(Address address, Entries spec, List<Held> values, Optional<Im
                     merge.merge(held),
                     held.stream().map(merge::fingerprint).toList(),
                     image,
-                    keptImage);
+                    keptImage,
+                    isFirst ? merge.revertsAny(released.getFirst()) : held.size() < noted.size());
         }
 
         /** Returns the versions of a service that the swarm remembers from before the rollback. After a fix, its previous spec is none of them. */

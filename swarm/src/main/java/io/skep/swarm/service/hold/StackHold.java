@@ -119,7 +119,8 @@ record StackHold(
             image = Optional.of(images.describe(address, images.planned(address), Optional.empty()));
         }
         return dependingOnReferences(Objects.requireNonNull(topology.resources().get(address))
-                .withSpec(new HeldValues(rollback, service.values(), image, waits, idle).addTo(spec)));
+                .withSpec(new HeldValues(rollback, service.values(), image, waits, idle, service.dropsValue() && !waits)
+                        .addTo(spec)));
     }
 
     /** A rollback leaves some services with the later image, such as one that it has added. No other may get that image. */

@@ -82,6 +82,12 @@ final class ValueMerge {
                 .differ(ValuePath.comparable(at(path, planned)), ValuePath.comparable(at(path, others)));
     }
 
+    /** Returns whether the topology has returned from one of these values to that of the good release. */
+    boolean revertsAny(SortedMap<ValuePath, Value> bad) {
+        return Stream.concat(bad.keySet().stream(), good.keySet().stream())
+                .anyMatch(path -> isSame(path, good) && !isSame(path, bad));
+    }
+
     /** Returns whether the topology has nothing at a path. */
     boolean isRemoved(ValuePath path) {
         return !planned.containsKey(path);

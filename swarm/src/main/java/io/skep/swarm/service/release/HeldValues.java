@@ -18,8 +18,10 @@ import java.util.Optional;
  * @param image the image of the rolled-back release, if that release has changed the service
  * @param waits whether the plan leaves the service as it is, because a change would run the rolled-back code
  * @param idle the addresses of the images and volumes that only the rolled-back release uses. They are neither built nor removed.
+ * @param dropsValue whether the plan stops holding a value. The state must learn that even if the service needs no update.
  */
-public record HeldValues(long rollback, List<Held> values, Optional<Image> image, boolean waits, List<String> idle) {
+public record HeldValues(
+        long rollback, List<Held> values, Optional<Image> image, boolean waits, List<String> idle, boolean dropsValue) {
     private static final String NOTE = "hold";
     private static final SpecReader<HeldValues> READER = SpecReader.of(HeldValues.class);
 
@@ -84,7 +86,8 @@ public record HeldValues(long rollback, List<Held> values, Optional<Image> image
                                 .toList()))
                 .with("image", image.map(HeldValues::toValue).orElse(Value.NOTHING))
                 .with("waits", Values.bool(waits))
-                .with("idle", Values.texts(idle));
+                .with("idle", Values.texts(idle))
+                .with("drops_value", Values.bool(dropsValue));
         return spec.with(
                 ResourceState.OUTSIDE_VALUES,
                 Values.entriesOf(spec, ResourceState.OUTSIDE_VALUES).with(NOTE, note));

@@ -9,6 +9,7 @@ import io.skep.plans.release.Transition;
 import io.skep.plans.release.Transition.Purpose;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.service.spec.ServiceSchema;
 import java.util.ArrayList;
@@ -65,9 +66,10 @@ public final class PlannedReleases {
         Map<String, ReleaseRecord> records = new TreeMap<>();
         bySubject.forEach((subject, services) -> {
             ReleaseState state = states.getOrDefault(subject, new ReleaseState(subject, List.of(), ReleaseRecord.NONE));
-            new PlannedReleases(context, state, services)
-                    .next()
+            PlannedReleases planned = new PlannedReleases(context, state, services);
+            planned.next()
                     .filter(next -> !next.equals(context.storedReleases().get(subject.toString())))
+                    .or(() -> Optional.of(state.record()).filter(_ -> planned.onlyDropsHeldValues()))
                     .ifPresent(next -> records.put(subject.toString(), next));
         });
         return records;
@@ -161,6 +163,16 @@ public final class PlannedReleases {
         Set<Address> known = context.addresses(Kinds.SERVICE);
         awaited.keySet().removeIf(service -> context.covers(service) || !known.contains(service));
         return awaited;
+    }
+
+    /** A value that returns to the good one changes no service. Writing the record makes an apply store that edit all the same. */
+    private boolean onlyDropsHeldValues() {
+        return changed.isEmpty()
+                && services.stream()
+                        .filter(service ->
+                                context.covers(service) && context.observed(service) instanceof Observed.Present)
+                        .flatMap(service -> context.declaredSpec(service).flatMap(HeldValues::in).stream())
+                        .anyMatch(HeldValues::dropsValue);
     }
 
     private boolean holdLasts() {
