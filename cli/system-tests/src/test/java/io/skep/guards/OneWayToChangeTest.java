@@ -43,9 +43,12 @@ class OneWayToChangeTest {
     @SuppressWarnings("ImmutableEnumChecker") // a stateless predicate and an immutable list
     enum Stage {
         BUILD_A_PLAN(creates(Plan.class), "Plan", "Planner", "CommandOperation"),
-        PLAN_CHOSEN_STEPS(creates(CommandOperation.class), "CommandRun"),
-        /** {@code orphans} runs the planner's own destroy plan, for a lost state. */
-        SKIP_IMPACT_AND_APPROVAL(calls(ApplyWorkflow.class, "run"), "CommandRun", "OrphansCommand"),
+        PLAN_CHOSEN_STEPS(creates(CommandOperation.class), "CommandRun", "FailedReleases"),
+        /**
+         * {@code orphans} runs the planner's own destroy plan, for a lost state. A failed release goes back within the apply that the
+         * user has approved, and touches only the services of that release.
+         */
+        SKIP_IMPACT_AND_APPROVAL(calls(ApplyWorkflow.class, "run"), "CommandRun", "OrphansCommand", "FailedReleases"),
         /** Rehearsals and tests apply the planner's plans to a cluster that they throw away. */
         EXECUTE_A_PLAN(
                 creates(ApplyOperation.class),

@@ -3,6 +3,7 @@ package io.skep.cli.health;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.exposure.BypassedFirewalls;
 import io.skep.cli.exposure.OpenSwarmPorts;
+import io.skep.cli.health.data.SharedData;
 import io.skep.cli.health.outage.HostOutage;
 import io.skep.cli.health.outage.StoredVolume;
 import io.skep.cli.warning.StandingRisks;

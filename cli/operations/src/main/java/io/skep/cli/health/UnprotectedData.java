@@ -1,5 +1,7 @@
 package io.skep.cli.health;
 
+import io.skep.cli.health.data.StrandedData;
+import io.skep.cli.health.data.UntiedServices;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.state.State;

@@ -246,9 +246,9 @@ public record BuildContext(
                 .toList();
     }
 
-    /** Returns the images that the build may pull. See {@link BaseImages#in}. */
+    /** Returns the images that the build may pull. See {@link ParentImages#in}. */
     public Map<String, ImageName> baseImages(Map<String, String> arguments) throws IOException {
-        return BaseImages.in(new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8), arguments);
+        return ParentImages.in(new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8), arguments);
     }
 
     /** Returns the first thing in the Dockerfile that only BuildKit builds as written, given the arguments' names. */

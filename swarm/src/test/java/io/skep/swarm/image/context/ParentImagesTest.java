@@ -6,7 +6,7 @@ import io.skep.swarm.image.ImageName;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class BaseImagesTest {
+class ParentImagesTest {
 
     @Test
     void finds_every_image_that_a_build_may_pull_and_no_stage() {
@@ -29,7 +29,7 @@ class BaseImagesTest {
                 COPY --chown=1 --from=e.test/files:1 /b /b
                 """;
 
-        assertThat(BaseImages.in(dockerfile, Map.of("REGISTRY", "b.test")).values())
+        assertThat(ParentImages.in(dockerfile, Map.of("REGISTRY", "b.test")).values())
                 .map(ImageName::text)
                 .containsExactly(
                         "a.test/frontend:1", "b.test/base:2", "c.test/tools", "d.test/runtime", "e.test/files:1");

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the images that a build may pull: its frontend, its stages' bases, and those that it copies or mounts from. */
-public final class BaseImages {
+public final class ParentImages {
     private static final Pattern FRONTEND = Pattern.compile("(?im)^#\\h*syntax\\h*=\\h*(\\S+)");
     private static final Pattern BACKTICK_ESCAPES = Pattern.compile("(?im)^#\\h*escape\\h*=\\h*`");
     private static final Pattern FROM = Pattern.compile("(?i)FROM\\s+(?:--\\S+\\s+)*(\\S+)(?:\\s+AS\\s+(\\S+))?");
@@ -24,13 +24,13 @@ public final class BaseImages {
     private final Set<String> stages = new HashSet<>(Set.of("scratch"));
     private final Map<String, ImageName> images = new LinkedHashMap<>();
 
-    private BaseImages(Map<String, String> arguments) {
+    private ParentImages(Map<String, String> arguments) {
         this.arguments = arguments;
     }
 
     /** Returns the images of a Dockerfile by their names as it writes them, which may contain variables. */
     public static Map<String, ImageName> in(String dockerfile, Map<String, String> arguments) {
-        BaseImages found = new BaseImages(arguments);
+        ParentImages found = new ParentImages(arguments);
         String text = dockerfile.replaceFirst("^\\x{FEFF}", "");
         FRONTEND.matcher(text).results().limit(1).forEach(frontend -> found.add(frontend.group(1)));
         String escape = BACKTICK_ESCAPES.matcher(text).find() ? "`" : "\\\\";

@@ -1,4 +1,4 @@
-package io.skep.cli.health;
+package io.skep.cli.health.data;
 
 import io.skep.cli.warning.WarningSelection;
 import io.skep.plans.apply.ReadContext;
@@ -31,9 +31,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the services whose local data can have two writers, unless the topology accepts that. No release is refused for them. */
-record SharedData(State state, ReadContext context, WarningSelection selection) {
+public record SharedData(State state, ReadContext context, WarningSelection selection) {
 
-    List<Problem> read() throws InterruptedException {
+    public List<Problem> read() throws InterruptedException {
         List<Problem> problems = new ArrayList<>();
         Map<String, List<String>> written = new TreeMap<>();
         for (Address address : state.resources().keySet()) {

@@ -1,4 +1,4 @@
-package io.skep.cli.health;
+package io.skep.cli.health.data;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.state.State;
@@ -22,11 +22,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds the services whose only task could start on another node than the one with its data, for {@code skep status}. */
-final class UntiedServices {
+public final class UntiedServices {
 
     private UntiedServices() {}
 
-    static List<Problem> of(State state) {
+    public static List<Problem> of(State state) {
         SortedMap<Address, Resource> resources = new TreeMap<>();
         state.resources().forEach((address, stored) -> resources.put(address, stored.toResource()));
         SortedMap<Address, ServiceSpec> services = new TreeMap<>();

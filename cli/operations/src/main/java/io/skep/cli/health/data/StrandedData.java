@@ -1,4 +1,4 @@
-package io.skep.cli.health;
+package io.skep.cli.health.data;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports each stranded copy until it is brought back or erased, because its last writes may exist nowhere else. */
-final class StrandedData {
+public final class StrandedData {
 
     private StrandedData() {}
 
-    static List<Problem> read(ReadContext context) throws InterruptedException {
+    public static List<Problem> read(ReadContext context) throws InterruptedException {
         List<Problem> problems = new ArrayList<>();
         for (OnHost found : FanOut.map(
                 StrandedCopies.hostsToSearch(context), host -> OnHost.read(context, host, /* measure= */ false))) {
