@@ -81,6 +81,17 @@ record ReleaseProblems(HealthInputs inputs) {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the images of the held stacks whose fix has been given up. No apply resumes their builds while the hold lasts. */
+    Set<Address> abandonedBuilds() {
+        return ReleaseState.allOf(inputs.state()).stream()
+                .filter(release -> release.hasTriedFix() && release.record().attempt().isEmpty())
+                .flatMap(release -> release.services().stream())
+                .flatMap(service -> inputs.state().resource(service.address()).stream())
+                .flatMap(service -> service.dependencies().stream())
+                .filter(dependency -> dependency.is(Kinds.IMAGE))
+                .collect(Collectors.toSet());
+    }
+
     private static Problem unfinishedRollback(ReleaseState release) {
         List<String> names =
                 release.notRestored().stream().map(ReleaseState.Member::name).toList();

@@ -43,8 +43,9 @@ record StateProblems(HealthInputs inputs, Remedies remedies) {
         ReleaseProblems releases = new ReleaseProblems(inputs);
         problems.addAll(releases.find());
         Set<Address> held = releases.heldServices();
+        Set<Address> abandoned = releases.abandonedBuilds();
         inputs.state().resources().keySet().stream()
-                .filter(address -> inputs.isPending(address) && !held.contains(address))
+                .filter(address -> inputs.isPending(address) && !held.contains(address) && !abandoned.contains(address))
                 .forEach(address -> problems.add(unfinished(address, releases)));
         inputs.state().resources().keySet().stream()
                 .filter(address -> address.is(Kinds.NODE_IMAGES) && !inputs.isPending(address))

@@ -50,8 +50,8 @@ final class JournalEntries {
         Map<Address, ResourceStatus> statusByAddress = new HashMap<>();
         for (PlannedStep step : plan.steps()) {
             boolean first = statusByAddress.put(step.step().address(), step.status()) != step.status();
-            // Steps with the status SETTLED come from a command, or are for a held resource. They do not start a change
-            // to the resource.
+            // Steps with the status SETTLED come from a command, prepare a change, or are for a held resource. They
+            // do not start a change to the resource.
             if (first && step.status() != ResourceStatus.SETTLED) {
                 firstStepIds.add(step.id());
             }

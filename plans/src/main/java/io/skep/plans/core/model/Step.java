@@ -28,6 +28,9 @@ public interface Step {
         }
     }
 
+    /** A step ahead of a change that leaves its resource as it is and has no outputs. If it fails, the change has not begun. */
+    interface Preparatory extends Step {}
+
     /** A step that excludes only the other steps on its own resource. */
     interface OnResource extends Step {
         @Override

@@ -139,7 +139,9 @@ public final class PlannedReleases {
     private Optional<ReleaseRecord> withoutChanges() {
         if (holdLasts()) {
             return Optional.of(withoutAttempt())
-                    .filter(next -> state.isUnfinished() && next.unfinished().isEmpty());
+                    .filter(next -> record.attempt().isPresent() && next.unfinished().isEmpty());
+        } else if (isGivenUp()) {
+            return Optional.of(record.withoutUnfinished());
         }
         return record.unfinished()
                 .filter(transition -> transition.hasBegun() && leftOut().isEmpty())
@@ -147,6 +149,16 @@ public final class PlannedReleases {
                 .map(transition -> transition.purpose() == Purpose.RELEASE
                         ? record.begin(transition.withAwaited(new TreeMap<>()))
                         : record.withoutUnfinished());
+    }
+
+    /** Returns whether a release has stopped before it changed a service, and the plan looks at all that it was to change. */
+    private boolean isGivenUp() {
+        return record.unfinished(Purpose.RELEASE)
+                .filter(release -> record.live() > 0 && !release.hasBegun())
+                .filter(release -> services.stream()
+                        .filter(release.awaited()::containsKey)
+                        .allMatch(context::covers))
+                .isPresent();
     }
 
     private ReleaseRecord begin(Purpose purpose, Release target) {

@@ -68,6 +68,38 @@ class ImagesBeforeTasksStopTest extends FleetFixture {
     }
 
     @Test
+    void a_release_whose_image_cannot_be_had_leaves_nothing_to_roll_back_and_is_deployed_later() throws IOException {
+        writeTopology(HOSTS + SERVICES.replace("web:1", "web:2").replace("info", "debug"));
+        world.registry().cutOff("b");
+
+        assertThat(refusal("apply", "-auto-approve")).doesNotContain("skep rollback");
+        assertThat(unwrappedOutput(0, "rollback", "web", "-auto-approve")).contains("No changes.");
+        assertThat(unwrappedOutput(0, "plan"))
+                .contains("\"info\" -> \"debug\"")
+                .doesNotContain("release-held", "(sensitive value)");
+
+        edit("\"shop/web:2\"", "\"shop/web:2\"\n  constraints = [\"node.hostname!=b\"]");
+        edit("\"shop/jobs:1\"", "\"shop/jobs:1\"\n  constraints = [\"node.hostname!=b\"]");
+        succeed("apply", "-auto-approve");
+        assertThat(NODES.stream().flatMap(node -> imagesRunOn(node).stream()))
+                .anyMatch(image -> image.startsWith("shop/web:2"));
+    }
+
+    @Test
+    void a_release_that_has_changed_no_service_ends_when_the_topology_returns() throws IOException {
+        edit("web:1", "web:2");
+        world.registry().cutOff("b");
+        refusal("apply", "-auto-approve");
+        assertThat(unwrappedOutput(0, "releases")).contains("unfinished");
+
+        edit("web:2", "web:1");
+        succeed("apply", "-auto-approve");
+
+        assertThat(unwrappedOutput(0, "releases")).doesNotContain("unfinished");
+        succeed("plan", "-detailed-exitcode");
+    }
+
+    @Test
     void a_registry_that_is_down_refuses_the_plan_for_a_new_image() throws IOException {
         edit("web:1", "web:2");
         world.registry().takeDown();

@@ -78,6 +78,25 @@ class HeldBuildsTest extends HoldFixture {
     }
 
     @Test
+    void a_fix_that_fails_to_build_leaves_nothing_unfinished_once_it_is_reverted() throws IOException {
+        write("app.py", "bad");
+        releaseAndRollBack();
+        write("app.py", "fixed");
+        succeed("plan", "-out=saved");
+        write("app.py", "edited since the plan");
+        assertThat(skep.run("apply", "saved").exit()).isNotZero();
+        assertThat(status()).contains("has an unfinished change");
+
+        write("app.py", "bad");
+        apply();
+
+        assertThat(status()).doesNotContain("unfinished");
+        assertThat(unwrappedOutput(0, "releases")).doesNotContain("unfinished");
+        assertThat(images("web")).containsExactly(good);
+        assertHoldLasts();
+    }
+
+    @Test
     void a_return_to_the_good_code_ends_the_hold() throws IOException {
         write("app.py", "bad");
         releaseAndRollBack();

@@ -88,7 +88,9 @@ public final class StepGraphBuilder {
     private void addSteps(Change change) {
         Address address = change.address();
         if (change.builds()) {
-            addChain(address, Sequencing.of(type(address)).stepsAhead(address, context), statusAhead(change));
+            List<Step> ahead = Sequencing.of(type(address)).stepsAhead(address, context);
+            boolean beginsChange = !ahead.stream().allMatch(Step.Preparatory.class::isInstance);
+            addChain(address, ahead, beginsChange ? statusAhead(change) : ResourceStatus.SETTLED);
         }
         switch (change) {
             case Change.NoOp _ -> {}
