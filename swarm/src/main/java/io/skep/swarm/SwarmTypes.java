@@ -58,6 +58,7 @@ import io.skep.swarm.service.image.ImagesBeforeRollouts;
 import io.skep.swarm.service.image.KeepServiceImage;
 import io.skep.swarm.service.image.MovingTags;
 import io.skep.swarm.service.image.NodeImagesType;
+import io.skep.swarm.service.image.RenewLogins;
 import io.skep.swarm.service.image.StaleCredentials;
 import io.skep.swarm.service.release.ReleaseRules;
 import io.skep.swarm.service.rules.CertificateLimits;
@@ -142,7 +143,10 @@ public final class SwarmTypes {
                                         ImagesBeforeRollouts.plan(service, plan))
                                 .<Step>flatMap(List::stream)
                                 .toList(),
-                        KeepServiceImage::plan));
+                        (service, plan) -> Stream.concat(
+                                        KeepServiceImage.plan(service, plan).stream(),
+                                        RenewLogins.plan(service, plan).stream())
+                                .toList()));
     }
 
     /**
@@ -239,6 +243,7 @@ public final class SwarmTypes {
                 InitializedDatabases.SURVEY,
                 ImagesBeforeRollouts.SURVEY,
                 StaleCredentials.SURVEY,
+                RenewLogins.SURVEY,
                 StrandedCopies.SURVEY,
                 BindSurvey.SURVEY,
                 VolumeSurvey.SURVEY,

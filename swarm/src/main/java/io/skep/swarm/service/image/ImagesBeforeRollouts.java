@@ -57,6 +57,10 @@ public final class ImagesBeforeRollouts implements OrderRule {
     /** The kinds that neither supply an image nor change what a node can pull. */
     private static final Set<String> SWARM_OBJECTS = Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG);
 
+    /** The kinds that change with many releases, and give a node no image that it cannot pull, except a built one. */
+    private static final Set<String> NO_HELP_TO_PULL =
+            Set.of(Kinds.IMAGE, Kinds.NODE_IMAGES, Kinds.JOB_TIMERS, Kinds.BACKUP);
+
     private static final Set<String> REGISTRY_ACCESS = Set.of(Kinds.FILE, Kinds.FIREWALL, Kinds.WIREGUARD);
     private static final Set<String> OF_IMAGE = Set.of("image", "resolve_image", "registry_auth", "mode");
     private static final Set<String> OF_PLACEMENT = Set.of("constraints", "platforms", "resources");
@@ -159,19 +163,20 @@ public final class ImagesBeforeRollouts implements OrderRule {
                 || !(Managers.findForRefresh(context) instanceof Managers.SearchResult.Reached manager)) {
             return Optional.empty();
         }
-        boolean mayBeCured = context.declaresAny(HookType.KIND)
-                || changes.stream()
-                        .anyMatch(change -> change.builds()
-                                && !SWARM_OBJECTS.contains(change.address().kind()));
+        Set<String> cures = changes.stream()
+                .filter(Change::builds)
+                .map(change -> change.address().kind())
+                .filter(kind -> !SWARM_OBJECTS.contains(kind))
+                .collect(Collectors.toSet());
         Map<Address, Shortage> found = new TreeMap<>();
-        FanOut.map(doubtful, scope.parallelism(), change -> shortage(context, manager.engine(), change, mayBeCured))
+        FanOut.map(doubtful, scope.parallelism(), change -> shortage(context, manager.engine(), change, cures))
                 .forEach(result -> result.ifPresent(shortage -> found.put(shortage.service(), shortage)));
         return found.isEmpty() ? Optional.empty() : Optional.of(new Shortages(found));
     }
 
-    /** @param mayBeCured whether the apply may still push the image, load it, or let the nodes trust its registry */
+    /** @param cures the kinds whose changes may still push an image, load it, or let the nodes trust its registry */
     private static Optional<Shortage> shortage(
-            ReadContext context, EngineReader manager, Change change, boolean mayBeCured) throws InterruptedException {
+            ReadContext context, EngineReader manager, Change change, Set<String> cures) throws InterruptedException {
         ServiceSpec spec = specOf(change);
         try {
             String running = keepsImage(change)
@@ -181,6 +186,8 @@ public final class ImagesBeforeRollouts implements OrderRule {
             ImageNeed need = ImageNeed.of(spec, running);
             ImageCheck check = new ImageCheck(context, manager);
             List<Address> lacking = check.lacking(need);
+            boolean mayBeCured = context.declaresAny(HookType.KIND)
+                    || (need.image().isBuilt() ? !cures.isEmpty() : !NO_HELP_TO_PULL.containsAll(cures));
             boolean isCertain = !mayBeCured
                     && !spec.resolveImage().mayBe(ImagePolicy.NEVER)
                     && !spec.registryAuth().isUnknown();

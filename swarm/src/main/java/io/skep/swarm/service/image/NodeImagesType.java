@@ -36,6 +36,7 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.SwarmTeardown;
 import io.skep.swarm.service.supply.ImageSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -183,7 +184,9 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return List.of(SupplyNode.of(update.address(), update.after(), context));
+        List<Step> steps = new ArrayList<>(List.of(SupplyNode.of(update.address(), update.after(), context)));
+        steps.addAll(RenewLogins.plan(update.address(), context));
+        return steps;
     }
 
     @Override
@@ -208,6 +211,8 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
                 SupplyNode.class,
                 "KeepServiceImage",
                 KeepServiceImage.class,
+                "RenewLogins",
+                RenewLogins.class,
                 "RemoveNodeImages",
                 RemoveNodeImages.class);
     }
