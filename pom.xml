@@ -56,6 +56,7 @@
     <tests.heap/>
     <tests.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</tests.installation>
     <build.path>target</build.path>
+    <errorprone.plugin>-Xplugin:ErrorProne -Xep:AvoidCommonTypeNames:OFF -Xep:InvalidParam:OFF</errorprone.plugin>
 
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -633,10 +634,12 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compilerArgument>${errorprone.plugin} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</compilerArgument>
+              <!-- JUnit sets the fields of a test, which NullAway cannot see. -->
+              <testCompilerArgument>${errorprone.plugin} -Xep:NullAway:OFF</testCompilerArgument>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:AvoidCommonTypeNames:OFF -Xep:InvalidParam:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -82,7 +82,7 @@ public record PartialTopology(
                 whole.problems().stream().filter(Diagnostic::isError).toList();
         if (errors.stream().allMatch(LoadedTopology::isUnsetValue)) {
             StoredTopology.missingValues(errors, "The state stands in for what needs that value.")
-                    .ifPresent(problems::add);
+                    .forEach(problems::add);
         } else {
             problems.add(TopologyWarnings.BLOCKS_LEFT_OUT.about(
                     heldBlocks(part),

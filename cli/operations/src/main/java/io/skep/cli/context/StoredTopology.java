@@ -15,12 +15,14 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.TopologyWarnings;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Lets a state stand in for a topology that cannot be read on this machine. */
 record StoredTopology(State state) {
@@ -66,18 +68,21 @@ record StoredTopology(State state) {
                         .insteadOf(problem)
                         .withHint("The state stands in for the topology. Run `skep validate` for details."))
                 .forEach(warnings::add);
-        missingValues(problems, "The state stands in for the topology, so what ignore_changes hides counts as drift.")
-                .ifPresent(warnings::add);
+        warnings.addAll(missingValues(
+                problems, "The state stands in for the topology, so what ignore_changes hides counts as drift."));
         return warnings;
     }
 
-    /** Returns one warning for all errors about missing values. */
-    static Optional<Diagnostic> missingValues(List<Diagnostic> problems, String consequence) {
-        List<Diagnostic> missing =
-                problems.stream().filter(LoadedTopology::isMissingInput).toList();
-        String more = missing.size() > 1 ? " `skep validate` lists all " + missing.size() + " missing values." : "";
-        return missing.stream()
-                .findFirst()
-                .map(first -> TopologyWarnings.VARIABLE_NOT_SET.insteadOf(first).withHint(consequence + more));
+    /** Returns one warning for each kind of missing value: variables, those of the environment, and files. */
+    static List<Diagnostic> missingValues(List<Diagnostic> problems, String consequence) {
+        Map<String, List<Diagnostic>> byKind = problems.stream()
+                .filter(LoadedTopology::isMissingInput)
+                .collect(Collectors.groupingBy(Diagnostic::summary, LinkedHashMap::new, Collectors.toList()));
+        return byKind.values().stream()
+                .map(missing -> TopologyWarnings.VARIABLE_NOT_SET
+                        .insteadOf(missing.getFirst())
+                        .withHint(consequence
+                                + (missing.size() > 1 ? " `skep validate` lists the other missing values." : "")))
+                .toList();
     }
 }

@@ -84,7 +84,8 @@ record ReleaseProblems(HealthInputs inputs) {
     /** Returns the images of the held stacks whose fix has been given up. No apply resumes their builds while the hold lasts. */
     Set<Address> abandonedBuilds() {
         return ReleaseState.allOf(inputs.state()).stream()
-                .filter(release -> release.hasTriedFix() && release.record().attempt().isEmpty())
+                .filter(release ->
+                        release.hasTriedFix() && release.record().attempt().isEmpty())
                 .flatMap(release -> release.services().stream())
                 .flatMap(service -> inputs.state().resource(service.address()).stream())
                 .flatMap(service -> service.dependencies().stream())

@@ -9,6 +9,7 @@ import io.skep.plans.apply.ApplyContext;
 public interface PreflightContext extends ApplyContext {
 
     /** Returns the maximum number of hosts to check at once. With 1, checks run in order on the calling thread. */
+    @Override
     int parallelism();
 
     /** Masks every sensitive value that {@link #resolve} has revealed. */

@@ -1,6 +1,9 @@
 package io.skep.swarm.engineapi.document;
 
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.EngineReader;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,6 +59,18 @@ public final class OneShot {
     public static boolean hasCompleted(SwarmService service) {
         return service.labels().path(RESULT_LABEL).asString("").equals(COMPLETE)
                 && service.replicas().equals(Optional.of(0L));
+    }
+
+    /** Returns whether the service is a command that has succeeded, and that an update would repeat. */
+    public static boolean hasEnded(EngineReader manager, SwarmService service)
+            throws RemoteException, InterruptedException {
+        if (service.mode().isJob() || service.template().restartCondition().equals("any")) {
+            return hasCompleted(service);
+        }
+        List<SwarmTask> tasks = SwarmTask.upToDate(manager, service.id());
+        return hasCompleted(service)
+                || (tasks.stream().allMatch(SwarmTask::hasEnded)
+                        && tasks.stream().anyMatch(SwarmTask::isComplete));
     }
 
     /** Returns whether a task looks like a command that has succeeded. */

@@ -139,7 +139,8 @@ public final class PlannedReleases {
     private Optional<ReleaseRecord> withoutChanges() {
         if (holdLasts()) {
             return Optional.of(withoutAttempt())
-                    .filter(next -> record.attempt().isPresent() && next.unfinished().isEmpty());
+                    .filter(next ->
+                            record.attempt().isPresent() && next.unfinished().isEmpty());
         } else if (isGivenUp()) {
             return Optional.of(record.withoutUnfinished());
         }
@@ -156,7 +157,7 @@ public final class PlannedReleases {
         return record.unfinished(Purpose.RELEASE)
                 .filter(release -> record.live() > 0 && !release.hasBegun())
                 .filter(release -> services.stream()
-                        .filter(release.awaited()::containsKey)
+                        .filter(service -> release.awaited().containsKey(service))
                         .allMatch(context::covers))
                 .isPresent();
     }

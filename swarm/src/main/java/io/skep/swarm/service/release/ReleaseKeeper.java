@@ -12,12 +12,14 @@ import io.skep.plans.schedule.JobLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +113,12 @@ public record ReleaseKeeper(Map<Address, Leaving> releases) {
         Set<String> managed = context.outputs(Kinds.SERVICE).keySet().stream()
                 .map(ObjectNames::dockerName)
                 .collect(Collectors.toSet());
-        List<SwarmService> services = running(subject, manager).stream()
-                .filter(service -> managed.contains(service.name()) && !runsOnce(service))
-                .toList();
+        List<SwarmService> services = new ArrayList<>();
+        for (SwarmService service : running(subject, manager)) {
+            if (managed.contains(service.name()) && !runsOnce(manager, service)) {
+                services.add(service);
+            }
+        }
         String name = "skep-release-"
                 + subject.name()
                         .substring(0, Math.min(MAX_NAME_LENGTH, subject.name().length()))
@@ -143,7 +148,9 @@ public record ReleaseKeeper(Map<Address, Leaving> releases) {
         return manager.list(ofStack).stream().map(SwarmService::new).toList();
     }
 
-    private static boolean runsOnce(SwarmService service) {
-        return (service.mode().isJob() && !service.labels().has(JobLabels.SCHEDULE)) || OneShot.hasCompleted(service);
+    private static boolean runsOnce(EngineReader manager, SwarmService service)
+            throws RemoteException, InterruptedException {
+        return (service.mode().isJob() && !service.labels().has(JobLabels.SCHEDULE))
+                || OneShot.hasEnded(manager, service);
     }
 }

@@ -178,7 +178,7 @@ public final class RollbackOperation {
             if (excluded.contains(member.name())) {
                 staying.put(member.name(), Staying.EXCLUDED);
             } else if (earlier == null || member.isMigration()) {
-                boolean runsOnce = member.isMigration() || (now != null && OneShot.hasCompleted(now));
+                boolean runsOnce = member.isMigration() || (now != null && OneShot.hasEnded(manager, now));
                 staying.put(member.name(), runsOnce ? Staying.MIGRATION : Staying.NEW);
             } else if (now == null) {
                 obstacles.put(member.name(), "it no longer exists");

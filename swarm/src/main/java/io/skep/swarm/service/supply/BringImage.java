@@ -22,7 +22,8 @@ import java.util.List;
  *
  * @param spec the attributes of the service that the plan knows
  */
-public record BringImage(Address address, Entries spec) implements ObjectStep, Step.Harmless, Step.Preparatory, Step.Interruptible {
+public record BringImage(Address address, Entries spec)
+        implements ObjectStep, Step.Harmless, Step.Preparatory, Step.Interruptible {
 
     /** Returns the step for an image that is to be used exactly as it is named. */
     public static BringImage of(Address address, ImageNeed need) {

@@ -28,10 +28,8 @@ public class SignalsTest {
     @TempDir
     private Path directory;
 
-    @SuppressWarnings("NullAway.Init") // set by start
     private Process skep;
 
-    @SuppressWarnings("NullAway.Init") // set by start
     private BufferedReader output;
 
     @AfterEach

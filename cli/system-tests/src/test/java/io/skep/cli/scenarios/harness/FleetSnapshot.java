@@ -2,6 +2,7 @@ package io.skep.cli.scenarios.harness;
 
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.fake.FakeSwarm;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,9 @@ public record FleetSnapshot(
     private void addSwarm(SimulatedWorld world, FakeSwarm swarm) {
         configuration.put("spec of swarm " + swarm.id(), swarm.spec().toString());
         for (String kind : List.of("networks", "secrets", "configs")) {
+            // A kept release is skep's own record, which a rollback writes too.
             List<String> ids = swarm.objects(kind).stream()
+                    .filter(object -> !object.at("/Spec/Labels").has(KeptRelease.LABEL))
                     .map(object -> object.path(object.has("ID") ? "ID" : "Id").asString(""))
                     .toList();
             configuration.put(kind + " of swarm " + swarm.id(), ids.toString());

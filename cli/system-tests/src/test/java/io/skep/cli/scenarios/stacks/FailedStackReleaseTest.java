@@ -3,6 +3,7 @@ package io.skep.cli.scenarios.stacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.scenarios.harness.Fleet;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,25 @@ class FailedStackReleaseTest {
         assertThat(fleet.runExpecting(exitCode, "apply", "-auto-approve")).contains("half done");
 
         assertThat(running()).contains("worker:2");
+    }
+
+    @Test
+    void a_command_that_has_ended_is_not_repeated_when_the_others_go_back() throws IOException {
+        deploy("");
+        String seed = "services:\n  seed: { image: \"seed:N\", deploy: { restart_policy: { condition: none } } }";
+        Path file = directory.resolve("compose.yaml");
+        fleet.swarm().finishes("seed:1");
+        fleet.swarm().finishes("seed:2");
+        Files.writeString(file, COMPOSE.replace("services:", seed).replace(":N", ":1"));
+        fleet.runSuccessfully("apply", "-auto-approve");
+        fleet.swarm().crashes("web:2", "no such setting");
+        Files.writeString(file, COMPOSE.replace("services:", seed).replace(":N", ":2"));
+
+        fleet.runExpecting(10, "apply", "-auto-approve");
+
+        assertThat(running()).containsExactlyInAnyOrder("web:1", "worker:1");
+        assertThat(fleet.swarm().objects("services").stream().map(json -> new SwarmService(json).image()))
+                .contains("seed:2");
     }
 
     private void deploy(String settings) throws IOException {
