@@ -264,10 +264,12 @@ final class RolloutMonitor {
         if (stuck) {
             return failure(snapshot, defaultOutcome(), "the same task keeps failing");
         }
-        if (unschedulableSince.values().stream().anyMatch(since -> now.isAfter(since.plus(schedulingTimeout)))) {
+        boolean isOverdue = now.isAfter(deadline(snapshot));
+        if (unschedulableSince.values().stream()
+                .anyMatch(since -> isOverdue || now.isAfter(since.plus(schedulingTimeout)))) {
             return failure(snapshot, "no-node", "no node can run its tasks");
         }
-        return now.isAfter(deadline(snapshot))
+        return isOverdue
                 ? failure(
                         snapshot,
                         defaultOutcome(),
