@@ -2,10 +2,12 @@ package io.skep.plans.image;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,6 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 public record ImageContent(String architecture, List<String> layers, Map<String, JsonNode> settings) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final long MAX_CONFIG_SIZE = 4 << 20;
+
+    /** The images of the archive that has each ID. An ID is a digest, so a large archive is read once for all hosts. */
+    private static final Map<String, Map<String, ImageContent>> ARCHIVES = new ConcurrentHashMap<>();
 
     /** The settings that every engine reports as the image has them. */
     private static final List<String> SETTINGS = List.of(
@@ -37,7 +42,7 @@ public record ImageContent(String architecture, List<String> layers, Map<String,
             "WorkingDir");
 
     /** Reads one file of an image archive. Returns empty if it is not an image's configuration. */
-    public static Optional<ImageContent> ofEntry(long size, InputStream file) throws IOException {
+    static Optional<ImageContent> ofEntry(long size, InputStream file) throws IOException {
         if (size > MAX_CONFIG_SIZE) {
             return Optional.empty();
         }
@@ -73,10 +78,15 @@ public record ImageContent(String architecture, List<String> layers, Map<String,
     /**
      * Returns whether this is an archive's image. Of an image for several platforms, the archive names one, and an
      * engine may describe another.
-     *
-     * @param archive the content of the archive's images, by the digest of their configuration
      */
-    public boolean isImageOf(Map<String, ImageContent> archive, String id) {
+    public boolean isImageOf(Path file, String id) throws IOException {
+        Map<String, ImageContent> archive = ARCHIVES.get(id);
+        if (archive == null) {
+            archive = ImageArchive.readContents(file);
+            for (String known : archive.keySet()) {
+                ARCHIVES.put(known, archive);
+            }
+        }
         ImageContent named = archive.get(id);
         return equals(named)
                 || (named != null && !named.architecture.equals(architecture) && archive.containsValue(this));

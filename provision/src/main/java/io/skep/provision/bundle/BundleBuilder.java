@@ -2,10 +2,10 @@ package io.skep.provision.bundle;
 
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.image.ImageArchive;
+import io.skep.plans.image.ImageArchive.Image;
 import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.remote.CommandResult;
-import io.skep.provision.archive.ImageArchive;
-import io.skep.provision.archive.ImageArchive.Image;
 import io.skep.provision.bundle.BundlePart.PartKind;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,6 +1,6 @@
 package io.skep.provision.bundle;
 
-import io.skep.provision.archive.ImageArchive.Image;
+import io.skep.plans.image.ImageArchive.Image;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

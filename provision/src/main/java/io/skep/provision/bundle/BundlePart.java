@@ -1,6 +1,6 @@
 package io.skep.provision.bundle;
 
-import io.skep.provision.archive.ImageArchive.Image;
+import io.skep.plans.image.ImageArchive.Image;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,6 +1,6 @@
 package io.skep.provision.bundle;
 
-import io.skep.provision.archive.ImageArchive;
+import io.skep.plans.image.ImageArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

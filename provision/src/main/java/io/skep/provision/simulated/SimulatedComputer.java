@@ -1,8 +1,8 @@
 package io.skep.provision.simulated;
 
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
-import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.audit.SimulatedAudit;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;

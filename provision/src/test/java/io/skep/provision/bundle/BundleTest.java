@@ -3,7 +3,7 @@ package io.skep.provision.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.provision.archive.ImageArchive;
+import io.skep.plans.image.ImageArchive;
 import io.skep.provision.bundle.BundleBuilder.EngineSelection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -67,6 +67,11 @@ public record ImageName(String text) {
         return brief(List.of(text)).getFirst();
     }
 
+    /** Returns whether this is the name, either exactly or with a digest added. */
+    public boolean isNamed(ImageName name) {
+        return equals(name) || withoutDigest().equals(name);
+    }
+
     /** Returns the reference with the given digest, replacing any existing one. */
     public ImageName withDigest(String digest) {
         return new ImageName(withoutDigest().text + "@" + digest);

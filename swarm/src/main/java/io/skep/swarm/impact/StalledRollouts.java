@@ -2,10 +2,10 @@ package io.skep.swarm.impact;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.image.build.NodeBuilds;
 import io.skep.swarm.service.ServiceUpdate;
@@ -92,14 +92,9 @@ record StalledRollouts(PlanContext context, PlannedSwarm swarm) {
 
     /** The state does not tell what an engine has loaded, so only the image that a service already runs is safe. */
     private boolean mayLackPreloadedImage(Address host, Change change) {
-        boolean keepsImage = change instanceof Change.Update update
-                && update.differences().stream()
-                        .noneMatch(difference -> difference.path().equals("image"));
-        return !keepsImage
+        return change.setsAttribute("image")
                 && context.mayUsePreloadedImage(change.address())
-                && (context.isDeferred(host.engine())
-                        || !Values.textsOf(context.storedSpec(host.engine()), "preload")
-                                .isEmpty());
+                && (context.isDeferred(host.engine()) || ArchiveLoads.areRecordedIn(context.storedSpec(host.engine())));
     }
 
     private long capacity(Placement placement, Set<Address> excludedHosts) {

@@ -22,11 +22,12 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.service.placement.MissingImage;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.ImageCheck;
+import io.skep.swarm.service.supply.ImageNeed;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         ImagePolicy policy = spec.resolveImage().get();
         Optional<ImageName> priorImage =
                 target.stored().flatMap(ImagePinner::imageOf).map(stored -> priorImage(stored, image, observed));
-        boolean unchanged = priorImage.filter(prior -> isNamed(prior, image)).isPresent();
+        boolean unchanged = priorImage.filter(prior -> prior.isNamed(image)).isPresent();
         boolean imported = priorImage.isEmpty() && observed instanceof Observed.Present;
         PinnedSpec kept = unchanged ? pinTo(priorImage.orElseThrow()) : PinnedSpec.NONE;
         if (unchanged && policy != ImagePolicy.ALWAYS) {
@@ -87,12 +88,12 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
      * desired name and a digest, which always wins.
      */
     private static ImageName priorImage(ImageName stored, ImageName desiredImage, Observed observed) {
-        if (stored.hasDigest() && isNamed(stored, desiredImage)) {
+        if (stored.hasDigest() && stored.isNamed(desiredImage)) {
             return stored;
         }
         Optional<ImageName> running =
                 observed instanceof Observed.Present(Entries values, var _) ? imageOf(values) : Optional.empty();
-        return running.filter(image -> isNamed(image, desiredImage) != isNamed(stored, desiredImage))
+        return running.filter(image -> image.isNamed(desiredImage) != stored.isNamed(desiredImage))
                 .orElse(stored);
     }
 
@@ -102,11 +103,6 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 .known()
                 .filter(text -> !text.isEmpty())
                 .map(ImageName::new);
-    }
-
-    /** Returns whether {@code image} is {@code name}, either exactly or with a digest added. */
-    private static boolean isNamed(ImageName image, ImageName name) {
-        return image.equals(name) || image.withoutDigest().equals(name);
     }
 
     private static PinnedSpec pinTo(ImageName image) {
@@ -129,7 +125,6 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         }
         return switch (Registry.lookUp(context, manager, image, auth)) {
             case Registry.LookupResult.Unresolved refusal -> {
-                String reason = refusal.reason();
                 boolean isMissing = refusal.isMissing();
                 Optional<ImageName> earlier =
                         !isMissing && replacesImage(observed, image) ? earlierImage(manager, image) : Optional.empty();
@@ -137,17 +132,9 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                     diagnostics.add(earlierDigestWarning(image, refusal));
                     yield new PinnedSpec(pinTo(earlier.get()).overrides(), diagnostics);
                 }
-                MissingImage missing = new MissingImage(image, ServiceSpec.of(desired.spec()));
-                if (isMissing
-                        && replacesImage(observed, image)
-                        && !mayBeSupplied()
-                        && missing.failsEveryTask(manager, context)) {
-                    diagnostics.add(Diagnostic.error(
-                                    "Image not found", describeResource() + ": " + missing.problem(reason) + ".")
-                            .withHint(refusal.failure().cure()));
-                } else {
-                    diagnostics.add(unresolvedWarning(image, refusal));
-                }
+                Optional<Diagnostic> error =
+                        isMissing && replacesImage(observed, image) ? notFound(manager, image) : Optional.empty();
+                diagnostics.add(error.orElseGet(() -> unresolvedWarning(image, refusal)));
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
@@ -163,11 +150,30 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         };
     }
 
+    /** Returns an error if the nodes cannot get an image that its registry does not have. */
+    private Optional<Diagnostic> notFound(EngineReader manager, ImageName image) throws InterruptedException {
+        ServiceSpec spec = ServiceSpec.of(desired.spec());
+        if (!spec.startsTasksAtOnce() || mayBeSupplied(image)) {
+            return Optional.empty();
+        }
+        try {
+            ImageNeed need = ImageNeed.of(spec, /* running= */ "");
+            ImageCheck check = new ImageCheck(context, manager);
+            return check.obstacle(need, check.lacking(need))
+                    .map(obstacle -> Diagnostic.error(
+                                    "Image not found", describeResource() + ": " + obstacle.reason() + ".")
+                            .withHint(obstacle.cure()));
+        } catch (RemoteException _) {
+            // The step that brings the image asks the nodes again.
+            return Optional.empty();
+        }
+    }
+
     /** Returns whether the service is known to have the digest that the name stands for, without a lookup. */
     private boolean isCurrent(Managers.SearchResult.Reached manager, ImageName image, RegistryAuth auth)
             throws InterruptedException {
         Optional<ImageName> running =
-                runningImage(manager.engine()).filter(own -> own.hasDigest() && isNamed(own, image));
+                runningImage(manager.engine()).filter(own -> own.hasDigest() && own.isNamed(image));
         return running.isPresent()
                 && (image.hasDigest()
                         || Registry.freeDigest(context, manager.host(), image, auth.equals(RegistryAuth.NONE))
@@ -220,11 +226,12 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
     }
 
     /**
-     * Returns whether the apply may push or load the service's image: by a hook, or by a provider's resource or a
-     * command that the service depends on. A missing image is then only a warning, and the apply checks again.
+     * Returns whether the apply may push or load the service's image: from an archive, by a hook, or by a provider's resource
+     * or a command that the service depends on. A missing image is then only a warning, and the apply checks again.
      */
-    private boolean mayBeSupplied() {
-        return context.declaresAny(HookType.KIND)
+    private boolean mayBeSupplied(ImageName image) {
+        return context.preloadStatus(image.text()) != PreloadStatus.NOT_PRELOADED
+                || context.declaresAny(HookType.KIND)
                 || desired.dependencies().stream()
                         .anyMatch(dependency -> Kinds.isFromProvider(dependency.kind()) || dependency.is("command"));
     }

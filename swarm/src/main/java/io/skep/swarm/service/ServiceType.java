@@ -34,7 +34,6 @@ import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.image.build.PruneImages;
-import io.skep.swarm.image.build.RetainArchivedImages;
 import io.skep.swarm.manager.SwarmObjectType;
 import io.skep.swarm.network.Networks;
 import io.skep.swarm.service.mount.KeptVolumes;
@@ -48,6 +47,7 @@ import io.skep.swarm.service.release.RollBackService;
 import io.skep.swarm.service.rollout.AwaitDependencies;
 import io.skep.swarm.service.rollout.AwaitRelease;
 import io.skep.swarm.service.rollout.AwaitScheduledRun;
+import io.skep.swarm.service.rollout.BringImage;
 import io.skep.swarm.service.rollout.ConvergeService;
 import io.skep.swarm.service.spec.FailureAction;
 import io.skep.swarm.service.spec.ForcedUpdates;
@@ -57,7 +57,6 @@ import io.skep.swarm.service.spec.ServiceDocument;
 import io.skep.swarm.service.spec.ServiceReferences;
 import io.skep.swarm.service.spec.ServiceSchema;
 import io.skep.swarm.service.spec.ServiceSpec;
-import io.skep.swarm.service.supply.BringImage;
 import io.skep.swarm.service.writer.SoleWriter;
 import io.skep.swarm.service.writer.StoppedSpec;
 import java.util.ArrayList;
@@ -364,11 +363,7 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                             : new ConvergeService(address, awaited));
         }
         steps.addAll(afterRollout.apply(address, context));
-        RetainArchivedImages.after(update, context).ifPresent(steps::add);
-        if (ImageType.isUsedBy(after)) {
-            steps.add(new PruneImages(
-                    address, Entries.NONE.with("image", ServiceSpec.of(after).rawImage())));
-        }
+        PruneImages.after(update, context).ifPresent(steps::add);
         return steps;
     }
 
@@ -394,7 +389,6 @@ public final class ServiceType extends SwarmObjectType<SwarmService>
                 Map.entry("MarkRollback", MarkRollback.class),
                 Map.entry("RollBackService", RollBackService.class),
                 Map.entry("PruneImages", PruneImages.class),
-                Map.entry("RetainArchivedImages", RetainArchivedImages.class),
                 Map.entry("CheckServiceImage", BringImage.class),
                 Map.entry("RemoveService", RemoveService.class));
     }

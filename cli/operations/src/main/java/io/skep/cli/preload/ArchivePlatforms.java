@@ -1,8 +1,7 @@
 package io.skep.cli.preload;
 
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.image.ImageContent;
-import io.skep.plans.image.ImageTar;
-import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.swarm.image.Platform;
@@ -40,7 +39,7 @@ final class ArchivePlatforms {
         Map<String, List<Platform>> byTag = new HashMap<>();
         try (LocalFile file = LocalFile.open(directory, archive)) {
             List<ImageArchive.Image> images = file.images().images();
-            Map<String, ImageContent> contents = ImageTar.readContents(file.path());
+            Map<String, ImageContent> contents = ImageArchive.readContents(file.path());
             // Of an image for several platforms, the archive's manifest names only one configuration.
             Map<String, ImageContent> unnamed = new HashMap<>(contents);
             images.forEach(image -> unnamed.remove(image.id()));

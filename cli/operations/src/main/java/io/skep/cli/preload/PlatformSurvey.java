@@ -165,7 +165,7 @@ final class PlatformSurvey {
             Optional<ImageName> image = service.plainImage().map(ImageName::new).filter(name -> !name.isBuilt());
             if (image.isPresent()) {
                 Optional<SwarmService> running = Optional.ofNullable(byName.get(ObjectNames.dockerName(entry.getKey())))
-                        .filter(current -> runs(current, image.get()));
+                        .filter(current -> new ImageName(current.image()).isNamed(image.get()));
                 List<Mismatch> mismatches = mismatchesOf(service, image.get(), running);
                 if (!mismatches.isEmpty()) {
                     found.put(entry.getKey(), mismatches);
@@ -173,11 +173,6 @@ final class PlatformSurvey {
             }
         }
         return found.isEmpty() ? Optional.empty() : Optional.of(new Mismatches(found));
-    }
-
-    private static boolean runs(SwarmService service, ImageName image) {
-        ImageName current = new ImageName(service.image());
-        return current.equals(image) || current.withoutDigest().equals(image);
     }
 
     /** @param running the service in the swarm, if it already has this image */

@@ -4,7 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.image.ImageTar;
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.rehearsal.CopyDifferences;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -12,7 +12,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.swarm.engineapi.ApiPath;
@@ -206,7 +205,8 @@ final class ImageSupply {
         Files.delete(saved);
         List<ImageArchive.Image> images = ImageArchive.read(archive).images();
         if (images.isEmpty()
-                || !ImageTar.readContents(archive).containsKey(images.getFirst().id())) {
+                || !ImageArchive.readContents(archive)
+                        .containsKey(images.getFirst().id())) {
             return Optional.empty();
         }
         archives.add(archive.toString());

@@ -142,6 +142,13 @@ public sealed interface Change {
         return this instanceof Create || this instanceof Update || this instanceof Replace;
     }
 
+    /** Returns whether the change gives an attribute a new value, which it does for all if it creates or replaces the resource. */
+    default boolean setsAttribute(String path) {
+        return this instanceof Update update
+                ? update.differences().stream().map(Difference::path).anyMatch(path::equals)
+                : builds();
+    }
+
     /** Returns the resource's values before the change, unless it creates the resource or does not touch it. */
     default Optional<Entries> valuesBefore() {
         return switch (this) {

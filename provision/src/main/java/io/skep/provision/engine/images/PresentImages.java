@@ -1,12 +1,11 @@
 package io.skep.provision.engine.images;
 
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.image.ImageContent;
-import io.skep.plans.image.ImageTar;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.bundle.LocalFile;
 import io.skep.provision.engine.daemon.EngineStatus;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,9 +34,6 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     /** Lists each image's ID with its tags. From 29, the CLI hides images without a tag unless it is asked for all. */
     public static final Command COMMAND = Command.readOnly(
             "docker", "image", "ls", "--all", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
-
-    /** What the IDs in archives stand for. An ID is a digest, so a large archive is read once for all hosts. */
-    private static final Map<String, Map<String, ImageContent>> ARCHIVE_CONTENTS = new ConcurrentHashMap<>();
 
     /** Lists the engine's images. Fails if the engine does not respond. */
     public static PresentImages read(ReadOnlyConnection host, EngineStatus status)
@@ -98,11 +93,13 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
         Map<String, ImageContent> present = inspect(host, names);
         List<ImageArchive.Image> missing = new ArrayList<>();
         for (ImageArchive.Image image : images) {
-            Map<String, ImageContent> contents = contentsOf(file, image);
-            long matches = namesOf(image).stream()
-                    .flatMap(name -> Stream.ofNullable(present.get(name)))
-                    .filter(content -> content.isImageOf(contents, image.id()))
-                    .count();
+            int matches = 0;
+            for (String name : namesOf(image)) {
+                ImageContent content = present.get(name);
+                if (content != null && content.isImageOf(file.path(), image.id())) {
+                    matches++;
+                }
+            }
             if (matches < Math.max(1, image.tags().size())) {
                 missing.add(image);
             }
@@ -151,17 +148,6 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean u
     private boolean hasIdOf(ImageArchive.Image image) {
         return ids.contains(image.id())
                 && image.tags().stream().allMatch(tag -> image.id().equals(tags.get(ImageTag.normalize(tag))));
-    }
-
-    private static Map<String, ImageContent> contentsOf(LocalFile file, ImageArchive.Image image) throws IOException {
-        Map<String, ImageContent> contents = ARCHIVE_CONTENTS.get(image.id());
-        if (contents == null) {
-            contents = ImageTar.readContents(file.path());
-            for (String id : contents.keySet()) {
-                ARCHIVE_CONTENTS.put(id, contents);
-            }
-        }
-        return contents;
     }
 
     /** Inspects all images with one command, which answers in the order of its arguments. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
-import io.skep.plans.image.ImageTar;
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -143,7 +143,7 @@ class PreloadImagesTest {
 
     @Test
     void compares_layers_and_settings_in_the_containerd_store() throws Exception {
-        String layer = ImageTar.readContents(directory.resolve("web.tar"))
+        String layer = ImageArchive.readContents(directory.resolve("web.tar"))
                 .values()
                 .iterator()
                 .next()

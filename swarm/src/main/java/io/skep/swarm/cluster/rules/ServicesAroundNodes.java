@@ -1,7 +1,6 @@
 package io.skep.swarm.cluster.rules;
 
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.OrderRule;
@@ -9,9 +8,9 @@ import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.image.build.ImageType;
@@ -168,34 +167,19 @@ public final class ServicesAroundNodes implements OrderRule {
 
     private static boolean rollsOutLocalImage(Step step, PlanContext context) {
         return switch (step) {
-            case CreateService create -> hasLocalImage(create.spec()) || mayBePreloaded(create.spec(), context);
+            case CreateService create -> hasLocalImage(create.spec()) || mayGetArchivedImage(create.address(), context);
             case UpdateService update ->
                 hasLocalImage(context.spec(update.address()).orElse(update.spec()))
-                        || changesToPreloadedImage(update.address(), context);
+                        || mayGetArchivedImage(update.address(), context);
             default -> false;
         };
     }
 
-    private static boolean changesToPreloadedImage(Address service, PlanContext context) {
-        return context.change(service) instanceof Change.Update change
-                && change.differences().stream().map(Difference::path).anyMatch("image"::equals)
-                && mayBePreloaded(change.after(), context);
-    }
-
-    /**
-     * The plan pins an image to a digest unless an engine's archives may contain it, so only an unpinned image can be
-     * preloaded.
-     */
-    private static boolean mayBePreloaded(Entries service, PlanContext context) {
-        boolean isPinned = ServiceSpec.of(service).image().known().orElse("").contains("@");
-        return !isPinned
+    private static boolean mayGetArchivedImage(Address service, PlanContext context) {
+        return ArchiveLoads.mayBeNeededBy(context.change(service))
                 && context.desiredAddresses(Kinds.ENGINE).stream()
                         .flatMap(engine -> context.spec(engine).stream())
-                        .anyMatch(ServicesAroundNodes::loadsArchives);
-    }
-
-    private static boolean loadsArchives(Entries engine) {
-        return !(engine.get("preload") instanceof Value.Nothing) || !(engine.get("bundle") instanceof Value.Nothing);
+                        .anyMatch(ArchiveLoads::areDeclaredIn);
     }
 
     private static boolean hasLocalImage(Entries service) {

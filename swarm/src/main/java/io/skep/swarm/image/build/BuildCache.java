@@ -116,6 +116,6 @@ record BuildCache(ApplyContext context, EngineApi engine) {
                     ApiPath.to("/images", id, "tag").with("repo", repository).with("tag", id));
             kept.add(new ImageName(repository + ":" + id));
         }
-        new ImagePruner(context, engine).prune(repository, new ImagePruner.Retained(kept, /* isComplete= */ true));
+        new ImagePruner(context, engine).prune(repository, kept);
     }
 }

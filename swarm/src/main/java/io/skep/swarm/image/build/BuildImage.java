@@ -14,15 +14,16 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.context.BuildContext;
-import io.skep.swarm.image.context.PreloadArchive;
 import io.skep.swarm.image.transfer.DockerBuild;
 import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -88,7 +89,7 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
                             "If a command writes there, such as a log of skep's output, list that file in .dockerignore."));
         }
         // Derive the image's name and the outputs from the inputs.
-        List<PreloadArchive> archives = image.archives(context.directory());
+        List<Path> archives = image.archives(context.directory());
         String preloadDigest = ImageSpec.digestOf(archives);
         ImageName name = image.name(
                         preloadDigest,
@@ -118,8 +119,10 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
             EngineApi engine = image.builder().api(context);
             loadBases(context, image, archives, engine);
             DockerBuild.Outcome outcome = command(image, args, name, files).run(context, image.builder());
-            if (outcome.failure().isEmpty()) {
-                new ImagePruner(context, engine).prune(name.repository(), ImagePruner.retained(context, built));
+            Optional<List<SwarmService>> releases =
+                    outcome.failure().isEmpty() ? ImagePruner.releases(context) : Optional.empty();
+            if (releases.isPresent()) {
+                new ImagePruner(context, engine).pruneBuilds(built, releases.get());
             }
             new BuildCache(context, engine).trim(image, name, outcome);
             if (outcome.failure().isPresent()) {
@@ -140,13 +143,12 @@ record BuildImage(Address address, Entries spec, Entries prior, long revision) i
     }
 
     /** Loads the archives, and the topology's other images that the arguments name, as in {@code FROM $BASE}. */
-    private static void loadBases(
-            ApplyContext context, ImageSpec image, List<PreloadArchive> archives, EngineApi engine)
+    private static void loadBases(ApplyContext context, ImageSpec image, List<Path> archives, EngineApi engine)
             throws IOException, RemoteException, InterruptedException {
-        for (PreloadArchive archive : archives) {
-            if (!archive.isLoaded(engine)) {
-                context.progress("loading " + archive.file().getFileName());
-                engine.load(out -> Files.copy(archive.file(), out));
+        for (Path archive : archives) {
+            if (!new EngineImages(engine).hasAllOf(archive)) {
+                context.progress("loading " + archive.getFileName());
+                engine.load(out -> Files.copy(archive, out));
             }
         }
         Collection<String> args = image.args().known().values();

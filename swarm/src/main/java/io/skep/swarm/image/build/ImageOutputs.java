@@ -1,5 +1,6 @@
 package io.skep.swarm.image.build;
 
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.SpecReader;
@@ -26,6 +27,14 @@ record ImageOutputs(
     static final String REVISION = "revision";
 
     private static final SpecReader<ImageOutputs> READER = SpecReader.of(ImageOutputs.class);
+
+    /** Returns the outputs of the image of which a name is some build. */
+    static Optional<ImageOutputs> find(ReadContext context, ImageName build) {
+        return context.outputs(ImageType.KIND).values().stream()
+                .map(ImageOutputs::of)
+                .filter(outputs -> outputs.name().map(ImageName::repository).equals(Optional.of(build.repository())))
+                .findFirst();
+    }
 
     static ImageOutputs of(Entries outputs) {
         return READER.read(outputs);

@@ -18,7 +18,6 @@ import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,48 +28,45 @@ import java.util.stream.Stream;
 record ImagePruner(ApplyContext context, EngineApi engine) {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
-    /**
-     * The builds of an image that must stay.
-     *
-     * @param isComplete false if the managers could not say which builds the services use
-     */
-    record Retained(Set<ImageName> names, boolean isComplete) {}
-
-    /** Returns the current and the previous build, and every build that a service runs or would roll back to. */
-    static Retained retained(ApplyContext context, ImageOutputs image) throws InterruptedException {
-        ImageName current = image.name().orElseThrow();
-        Set<ImageName> names = new LinkedHashSet<>(List.of(current));
-        image.previous().ifPresent(names::add);
+    /** Returns the services as they run and as a rollback can restore them, or empty if the managers cannot say. */
+    static Optional<List<SwarmService>> releases(ApplyContext context) throws InterruptedException {
         Managers.SearchResult search = Managers.find(context);
         if (!(search instanceof Managers.SearchResult.Reached reached)) {
-            return new Retained(names, /* isComplete= */ search instanceof Managers.SearchResult.NoSwarm);
+            return search instanceof Managers.SearchResult.NoSwarm ? Optional.of(List.of()) : Optional.empty();
         }
         try {
-            List<SwarmService> services = new ArrayList<>(SwarmService.list(reached.engine()));
-            services.addAll(KeptRelease.allServices(reached.engine(), context.ownership()));
-            for (SwarmService service : services) {
-                Stream.of(service.image(), service.previousImage())
-                        .map(ImageName::new)
-                        .filter(name -> name.repository().equals(current.repository()))
-                        .forEach(names::add);
-            }
-            return new Retained(names, /* isComplete= */ true);
+            return Optional.of(KeptRelease.withRunning(reached.engine(), context.ownership()));
         } catch (RemoteException e) {
             context.warnNow(
                     CLEANUP_INCOMPLETE,
                     "old images are kept, because the services cannot be listed: " + ErrorText.of(e));
-            return new Retained(names, /* isComplete= */ false);
+            return Optional.empty();
         }
     }
 
+    /** Returns the current and the previous build, and every build that a release runs or would roll back to. */
+    static Set<ImageName> retained(ImageOutputs image, List<SwarmService> releases) {
+        ImageName current = image.name().orElseThrow();
+        Set<ImageName> names = new LinkedHashSet<>(List.of(current));
+        image.previous().ifPresent(names::add);
+        releases.stream()
+                .flatMap(service -> Stream.of(service.image(), service.previousImage()))
+                .map(ImageName::new)
+                .filter(name -> name.repository().equals(current.repository()))
+                .forEach(names::add);
+        return names;
+    }
+
+    /** Removes the builds of an image that are not {@link #retained}. */
+    void pruneBuilds(ImageOutputs image, List<SwarmService> releases) throws RemoteException, InterruptedException {
+        prune(image.name().orElseThrow().repository(), retained(image, releases));
+    }
+
     /** Removes the other builds of a repository. */
-    void prune(String repository, Retained retained) throws RemoteException, InterruptedException {
-        if (!retained.isComplete()) {
-            return;
-        }
+    void prune(String repository, Set<ImageName> retained) throws RemoteException, InterruptedException {
         EngineImages images = new EngineImages(engine);
         for (ImageName name : images.built()) {
-            if (name.repository().equals(repository) && !retained.names().contains(name) && !images.isRunning(name)) {
+            if (name.repository().equals(repository) && !retained.contains(name) && !images.isRunning(name)) {
                 remove(name);
             }
         }

@@ -27,10 +27,7 @@ public record ImageSearch(Optional<ImageHolders> source, List<String> failures, 
 
     /** Looks for any image. A built one may also be on its builder. */
     public static ImageSearch run(ReadContext context, ImageName image) throws InterruptedException {
-        Optional<ImageOutputs> built = context.outputs(ImageType.KIND).values().stream()
-                .map(ImageOutputs::of)
-                .filter(outputs -> outputs.name().map(ImageName::repository).equals(Optional.of(image.repository())))
-                .findFirst();
+        Optional<ImageOutputs> built = ImageOutputs.find(context, image);
         return built.isPresent()
                 ? run(context, image, built.get())
                 : run(context, image, nodes(context).toList(), Optional.empty());

@@ -4,6 +4,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.image.ImageArchive;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.MaybeKnown;
@@ -18,11 +19,10 @@ import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.context.BuildContext;
 import io.skep.swarm.image.context.FileNames;
-import io.skep.swarm.image.context.PreloadArchive;
 import io.skep.swarm.image.transfer.EngineLocation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -147,18 +147,22 @@ record ImageSpec(
         return Values.revealed(value) instanceof Entries map ? map.entries().keySet() : Set.of();
     }
 
-    List<PreloadArchive> archives(Path directory) throws IOException {
-        List<PreloadArchive> archives = new ArrayList<>();
-        for (String path : preload().known()) {
-            archives.add(PreloadArchive.read(FileNames.resolve(directory, path)));
-        }
-        return archives;
+    List<Path> archives(Path directory) {
+        return preload().known().stream()
+                .map(path -> FileNames.resolve(directory, path))
+                .toList();
     }
 
     /** Returns a digest of the images in the archives, or an empty string if there are no archives. */
-    static String digestOf(List<PreloadArchive> archives) {
-        String manifests = archives.stream().map(PreloadArchive::manifest).collect(Collectors.joining());
-        return archives.isEmpty() ? "" : Sha256.hex(manifests);
+    static String digestOf(List<Path> archives) throws IOException {
+        StringBuilder manifests = new StringBuilder();
+        for (Path archive : archives) {
+            if (!Files.isRegularFile(archive)) {
+                throw new IOException("the image archive " + archive + " does not exist");
+            }
+            manifests.append(EngineJson.write(ImageArchive.readManifest(archive)));
+        }
+        return archives.isEmpty() ? "" : Sha256.hex(manifests.toString());
     }
 
     /**

@@ -16,6 +16,7 @@ import io.skep.plans.schema.SpecReader.Named;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.transfer.EngineImages;
@@ -26,7 +27,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,10 +149,9 @@ public record NodeBuilds(
                 throw new UserError(
                         mismatch(key, image.platform(), node, actual) + ". " + mismatchHint(image.platform(), actual));
             }
-            ImagePruner.Retained retained = image.previous().isPresent()
-                    ? ImagePruner.retained(context, image)
-                    : new ImagePruner.Retained(Set.of(current), false);
-            for (ImageName name : retained.names()) {
+            Optional<List<SwarmService>> releases =
+                    image.previous().isPresent() ? ImagePruner.releases(context) : Optional.empty();
+            for (ImageName name : ImagePruner.retained(image, releases.orElse(List.of()))) {
                 boolean isMissing = name.equals(current)
                         ? !present.contains(name) || !ImageHolders.isUsable(engine, name, image.platform())
                         : !present.contains(name)
@@ -162,7 +162,9 @@ public record NodeBuilds(
                     missing.add(name);
                 }
             }
-            new ImagePruner(context, engine).prune(current.repository(), retained);
+            if (releases.isPresent()) {
+                new ImagePruner(context, engine).pruneBuilds(image, releases.get());
+            }
         }
         return missing;
     }

@@ -1,11 +1,15 @@
 package io.skep.swarm.image.transfer;
 
+import io.skep.plans.image.ImageArchive;
+import io.skep.plans.image.ImageContent;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Platform;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -36,6 +40,25 @@ public record EngineImages(EngineReader engine) {
                 .flatMap(image -> image.tags().stream())
                 .filter(ImageName::isBuilt)
                 .toList();
+    }
+
+    /** Returns whether each tag of an archive names the same image on the engine. */
+    public boolean hasAllOf(Path archive) throws IOException, RemoteException, InterruptedException {
+        for (ImageArchive.Image image : ImageArchive.read(archive).images()) {
+            if (image.tags().isEmpty()) {
+                return false;
+            }
+            for (String tag : image.tags()) {
+                Optional<ImageView> found = ImageView.find(engine, new ImageName(tag));
+                if (found.isEmpty()
+                        || (!found.get().id().text().equals(image.id())
+                                && !ImageContent.ofInspection(found.get().json())
+                                        .isImageOf(archive, image.id()))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Returns whether a running container uses the image. */

@@ -1,21 +1,17 @@
 package io.skep.swarm.node.outage;
 
-import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.image.build.ImageType;
 import io.skep.swarm.manager.NodeStanding;
 import io.skep.swarm.manager.settings.SwarmSpec;
 import io.skep.swarm.node.model.EngineOutage;
-import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ClusterWarnings;
 import java.util.List;
 import java.util.Map;
@@ -156,42 +152,19 @@ final class UnbearableOutages {
             causes.add(node);
         }
         causes.forEach(cause -> deferred.put(cause, reason));
-        if (causes.contains(node.engine()) && loadsOtherArchives(context.change(node.engine()))) {
+        if (causes.contains(node.engine()) && ArchiveLoads.arePartOf(context.change(node.engine()))) {
             deferPreloadedRollouts(node);
         }
-    }
-
-    private static boolean loadsOtherArchives(Change engine) {
-        return engine instanceof Change.Update update
-                && update.differences().stream()
-                        .anyMatch(difference -> IgnoreChanges.isWithin(difference.path(), "preload"));
     }
 
     /** An engine's change is deferred as a whole, so its node would reject the tasks of an image that it has yet to load. */
     private void deferPreloadedRollouts(Address node) {
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
-            if (getsUnpinnedImage(context.change(service))) {
+            if (ArchiveLoads.mayBeNeededBy(context.change(service))) {
                 deferred.putIfAbsent(
                         service, "its image may be in an archive that " + node.engine() + " has yet to load");
             }
         }
-    }
-
-    /** A plan pins every image to a digest, except those that an archive may contain. */
-    private static boolean getsUnpinnedImage(Change service) {
-        Optional<Entries> spec = switch (service) {
-            case Change.Create create -> Optional.of(create.after());
-            case Change.Replace replace -> Optional.of(replace.after());
-            case Change.Update update ->
-                Optional.of(update.after())
-                        .filter(_ -> update.differences().stream()
-                                .map(Difference::path)
-                                .anyMatch("image"::equals));
-            case Change.NoOp _, Change.Delete _, Change.Forget _ -> Optional.empty();
-        };
-        return spec.filter(after -> !ImageType.isUsedBy(after)
-                        && !ServiceSpec.of(after).image().known().orElse("").contains("@"))
-                .isPresent();
     }
 
     private void deferDemotions(List<Address> nodes, PlannedQuorum start) {

@@ -3,7 +3,6 @@ package io.skep.swarm.service.image;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
-import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.OrderRule;
@@ -12,8 +11,7 @@ import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookType;
-import io.skep.plans.image.BuiltImages;
-import io.skep.plans.image.RebuiltTags;
+import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -28,9 +26,9 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.placement.SwarmSurvey;
+import io.skep.swarm.service.rollout.BringImage;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
-import io.skep.swarm.service.supply.BringImage;
 import io.skep.swarm.service.supply.ImageCheck;
 import io.skep.swarm.service.supply.ImageNeed;
 import io.skep.swarm.service.supply.ImageSource;
@@ -97,7 +95,7 @@ public final class ImagesBeforeRollouts implements OrderRule {
             starting.stream()
                     .filter(change -> running.contains(stackOf(specOf(change))))
                     .forEach(change -> byService.put(change.address(), change));
-            if (changes.stream().anyMatch(Rollouts::loadsArchives)) {
+            if (changes.stream().anyMatch(ArchiveLoads::arePartOf)) {
                 changes.stream()
                         .filter(Rollouts::mayRunArchive)
                         .forEach(change -> byService.put(change.address(), change));
@@ -105,20 +103,11 @@ public final class ImagesBeforeRollouts implements OrderRule {
             return new Rollouts(byService);
         }
 
-        private static boolean loadsArchives(Change change) {
-            return change.address().is(Kinds.ENGINE)
-                    && change instanceof Change.Update update
-                    && update.differences().stream()
-                            .map(Difference::path)
-                            .anyMatch(path -> path.startsWith("preload") || path.startsWith(RebuiltTags.ATTRIBUTE));
-        }
-
         private static boolean mayRunArchive(Change change) {
             return change.address().is(Kinds.SERVICE)
                     && change.builds()
                     && (startsTasks(change) || specOf(change).schedule().isPresent())
-                    && !BuiltImages.isBuilt(specOf(change).rawImage())
-                    && !new ImageName(specOf(change).image().known().orElse("")).hasDigest();
+                    && ArchiveLoads.mayServe(change.valuesAfter().orElseThrow());
         }
 
         private static boolean startsTasks(Change change) {
@@ -144,8 +133,7 @@ public final class ImagesBeforeRollouts implements OrderRule {
     }
 
     private static boolean keepsImage(Change change) {
-        return change instanceof Change.Update update
-                && update.differences().stream().map(Difference::path).noneMatch("image"::equals);
+        return !change.setsAttribute("image");
     }
 
     private static Optional<Shortages> survey(ReadContext context, SurveyScope scope, List<Change> changes)

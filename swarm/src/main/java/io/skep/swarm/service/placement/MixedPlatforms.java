@@ -34,51 +34,42 @@ public final class MixedPlatforms {
     private static final List<String> ARCHITECTURES = List.of("amd64", "arm64", "arm", "ppc64le", "riscv64", "s390x");
 
     private final ApplyContext context;
+    private final EngineReader manager;
+    private final List<NodeView> nodes;
 
-    /** The nodes that have joined in this step, and so are not in the state yet, by their IDs. */
+    /** The node that has joined in this step, and so is not in the state yet, by its ID. */
     private final Map<String, Address> joining;
 
-    private MixedPlatforms(ApplyContext context, Map<String, Address> joining) {
+    private MixedPlatforms(
+            ApplyContext context, EngineReader manager, List<NodeView> nodes, Map<String, Address> joining) {
         this.context = context;
+        this.manager = manager;
+        this.nodes = nodes;
         this.joining = joining;
     }
 
     /** Checks the topology's running services against a node that has just joined with this spec. */
     public static void checkJoined(ApplyContext context, Address node, String nodeId, Entries nodeSpec)
             throws InterruptedException {
-        new MixedPlatforms(context, Map.of(nodeId, node)).checkServices(nodeId, nodeSpec);
-    }
-
-    /** Checks the image that a service is about to get, if the nodes preload it. */
-    public static void checkPreloaded(
-            ApplyContext context, EngineReader manager, Address address, ServiceSpec service, ImageName image)
-            throws InterruptedException {
-        new MixedPlatforms(context, Map.of()).checkNodes(manager, address, service, image);
-    }
-
-    private void checkServices(String nodeId, Entries nodeSpec) throws InterruptedException {
-        if (!isMixed() || !(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
+        if (!isMixed(context) || !(Managers.find(context) instanceof Managers.SearchResult.Reached reached)) {
             return;
         }
-        EngineReader manager = reached.engine();
         try {
-            List<NodeView> nodes = manager.nodes().stream()
-                    .map(node -> node.id().equals(nodeId) ? withSpec(node, nodeSpec) : node)
+            List<NodeView> nodes = reached.engine().nodes().stream()
+                    .map(member -> member.id().equals(nodeId) ? withSpec(member, nodeSpec) : member)
                     .toList();
-            for (SwarmService running : SwarmService.list(manager)) {
+            MixedPlatforms platforms = new MixedPlatforms(context, reached.engine(), nodes, Map.of(nodeId, node));
+            for (SwarmService running : SwarmService.list(reached.engine())) {
                 for (Address address : context.findByOutput(Kinds.SERVICE, SwarmService.ID, running.id())) {
                     ServiceSpec planned = ServiceSpec.of(context.plannedSpec(address));
                     ImageName image = new ImageName(running.image());
-                    Map<Platform, NodeView> eligible = oldestByPlatform(nodes, planned);
-                    Optional<NodeView> joined = eligible.values().stream()
-                            .filter(node -> node.id().equals(nodeId))
-                            .findFirst();
                     // The step that gives a service another image checks that image.
-                    if (joined.isPresent() && !image.isBuilt() && keeps(planned, image)) {
-                        List<Platform> supported = isPreloaded(image)
-                                ? loadedPlatforms(image, joined.get(), eligible)
-                                : PlatformCheck.inRegistry(context, manager, image, planned);
-                        warn(address, planned, image, supported, joined.get(), eligible);
+                    if (!image.isBuilt()
+                            && planned.plainImage()
+                                    .map(ImageName::new)
+                                    .filter(image::isNamed)
+                                    .isPresent()) {
+                        platforms.check(address, planned, image);
                     }
                 }
             }
@@ -87,22 +78,47 @@ public final class MixedPlatforms {
         }
     }
 
-    private void checkNodes(EngineReader manager, Address address, ServiceSpec service, ImageName image)
+    /** Checks the image that a service is about to get, if the nodes preload it. */
+    public static void checkPreloaded(
+            ApplyContext context, EngineReader manager, Address address, ServiceSpec service, ImageName image)
             throws InterruptedException {
-        if (!isMixed() || service.plainImage().isEmpty() || !isPreloaded(image)) {
+        if (!isMixed(context) || service.plainImage().isEmpty() || !isPreloaded(context, image)) {
             return;
         }
         try {
-            Map<Platform, NodeView> eligible = oldestByPlatform(manager.nodes(), service);
-            for (NodeView node : eligible.values()) {
-                warn(address, service, image, loadedPlatforms(image, node, eligible), node, eligible);
-            }
+            new MixedPlatforms(context, manager, manager.nodes(), Map.of()).check(address, service, image);
         } catch (RemoteException _) {
             // The rollout reports a task that cannot run.
         }
     }
 
-    private boolean isMixed() {
+    /** Checks the node that has joined, or else all nodes. */
+    private void check(Address address, ServiceSpec service, ImageName image)
+            throws RemoteException, InterruptedException {
+        Map<Platform, NodeView> eligible = oldestByPlatform(service);
+        for (NodeView node : eligible.values()) {
+            if (!joining.isEmpty() && !joining.containsKey(node.id())) {
+                continue;
+            }
+            List<Platform> supported = isPreloaded(context, image)
+                    ? loadedPlatforms(image, node, eligible)
+                    : PlatformCheck.inRegistry(context, manager, image, service);
+            Platform platform = Platform.of(node.platform());
+            if (platform.canRunNoneOf(supported)) {
+                String label = addressOf(node).map(Address::label).orElseGet(node::displayName);
+                boolean othersCanRun = !eligible.keySet().stream().allMatch(other -> other.canRunNoneOf(supported));
+                context.warn(new PlatformCheck(
+                                address,
+                                address.toString(),
+                                service.mode().isGlobal(),
+                                image.withoutDigest(),
+                                supported)
+                        .warning(List.of(PlatformCheck.describe(label, platform)), othersCanRun));
+            }
+        }
+    }
+
+    private static boolean isMixed(ApplyContext context) {
         return ARCHITECTURES.stream()
                         .filter(name -> !context.findByOutput(Kinds.ENGINE, "architecture", name)
                                 .isEmpty())
@@ -110,15 +126,8 @@ public final class MixedPlatforms {
                 > 1;
     }
 
-    private boolean isPreloaded(ImageName image) {
+    private static boolean isPreloaded(ApplyContext context, ImageName image) {
         return context.preloadStatus(image.text()) == PreloadStatus.PRELOADED;
-    }
-
-    private static boolean keeps(ServiceSpec planned, ImageName running) {
-        return planned.plainImage()
-                .map(ImageName::new)
-                .filter(image -> image.equals(running) || image.equals(running.withoutDigest()))
-                .isPresent();
     }
 
     /** A later step gives the node its labels. */
@@ -128,7 +137,7 @@ public final class MixedPlatforms {
         return copy;
     }
 
-    private static Map<Platform, NodeView> oldestByPlatform(List<NodeView> nodes, ServiceSpec service) {
+    private Map<Platform, NodeView> oldestByPlatform(ServiceSpec service) {
         Placement placement = Placement.of(service);
         Map<Platform, NodeView> oldest = new LinkedHashMap<>();
         nodes.stream()
@@ -159,23 +168,5 @@ public final class MixedPlatforms {
     private Optional<Address> addressOf(NodeView node) {
         return Optional.ofNullable(joining.get(node.id()))
                 .or(() -> NodeOutputs.answeringNodeWithId(context, node.id()));
-    }
-
-    private void warn(
-            Address address,
-            ServiceSpec service,
-            ImageName image,
-            List<Platform> supported,
-            NodeView node,
-            Map<Platform, NodeView> eligible) {
-        PlatformCheck check = new PlatformCheck(
-                address, address.toString(), service.mode().isGlobal(), image.withoutDigest(), supported);
-        Platform platform = Platform.of(node.platform());
-        if (platform.canRunNoneOf(supported)) {
-            context.warn(check.warning(
-                    List.of(PlatformCheck.describe(
-                            addressOf(node).map(Address::label).orElseGet(node::displayName), platform)),
-                    !eligible.keySet().stream().allMatch(other -> other.canRunNoneOf(supported))));
-        }
     }
 }

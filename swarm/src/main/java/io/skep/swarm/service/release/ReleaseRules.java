@@ -7,7 +7,7 @@ import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.release.ReleaseRecord;
-import io.skep.swarm.service.supply.BringImage;
+import io.skep.swarm.service.rollout.BringImage;
 import java.util.List;
 import java.util.Map;
 

@@ -12,18 +12,18 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.image.Registry;
-import io.skep.swarm.service.placement.MissingImage;
 import io.skep.swarm.service.placement.MixedPlatforms;
 import io.skep.swarm.service.placement.Placement;
 import io.skep.swarm.service.placement.PlatformCheck;
 import io.skep.swarm.service.placement.PulledDigests;
 import io.skep.swarm.service.spec.ImagePolicy;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.service.supply.ImageNeed;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,7 +67,9 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         if (!image.text().equals(currentImage)) {
             MixedPlatforms.checkPreloaded(context, manager, address, service, image);
         }
-        RegistryAuth auth = service.registryAuth().get() ? auth(context, image) : RegistryAuth.NONE;
+        ImageNeed need = new ImageNeed(
+                image, Placement.of(service), service.registryAuth().get());
+        RegistryAuth auth = need.auth(context);
         if (!service.resolveImage().get().shouldResolveOnApply(image, currentImage)
                 || usesPreloaded(context, service, image)) {
             return new ServiceRequestOptions(spec, auth);
@@ -91,7 +93,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
             case Registry.LookupResult.Unresolved refusal -> {
                 // The limit is by address, so the other nodes may have pulled the image all the same.
                 Optional<String> pulled = refusal.failure().cause() == PullFailure.Cause.RATE_LIMIT
-                        ? PulledDigests.common(context, manager, image, Placement.of(service))
+                        ? PulledDigests.common(context, manager, image, need.placement())
                         : Optional.empty();
                 if (pulled.isPresent()) {
                     yield new ServiceRequestOptions(
@@ -100,16 +102,15 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                                     Values.text(image.withDigest(pulled.get()).text())),
                             auth);
                 }
-                String reason = refusal.reason();
-                MissingImage missing = new MissingImage(image, service);
-                if (refusal.isMissing() && missing.failsEveryTask(manager, context)) {
-                    throw new RemoteException(address + ": " + missing.problem(reason), /* retryable= */ false)
-                            .advising(refusal.failure().nextStep());
+                if (refusal.isMissing() && service.startsTasksAtOnce()) {
+                    // No task could pull the image, so this fails unless a node has it.
+                    ImageDelivery.toEligibleNodes(context, manager, need);
                 }
                 context.warnNow(
                         IMAGE_UNAVAILABLE,
                         "image " + image.text()
-                                + " could not be resolved to a digest, so the nodes must already have it (" + reason
+                                + " could not be resolved to a digest, so the nodes must already have it ("
+                                + refusal.reason()
                                 + "). " + refusal.failure().cure());
                 yield new ServiceRequestOptions(spec, auth);
             }
@@ -140,15 +141,5 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
     private static boolean usesPreloaded(ApplyContext context, ServiceSpec service, ImageName image) {
         return service.resolveImage().get() == ImagePolicy.CHANGED
                 && context.preloadStatus(image.text()) == PreloadStatus.PRELOADED;
-    }
-
-    private static RegistryAuth auth(ApplyContext context, ImageName image) throws InterruptedException {
-        try {
-            return Registry.authFor(context, image);
-        } catch (RemoteException e) {
-            context.warnNow(
-                    IMAGE_UNAVAILABLE, "no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
-            return RegistryAuth.NONE;
-        }
     }
 }

@@ -11,7 +11,7 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Placement;
 import java.util.List;
 
-/** Brings an image to the nodes that lack it, all at the same time. This is the only code that does so. */
+/** Brings an image to the nodes that lack it, all at the same time. */
 public final class ImageDelivery {
 
     private ImageDelivery() {}

@@ -22,7 +22,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.fake.FakeSwarmContext;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
-import io.skep.swarm.image.context.PreloadArchive;
+import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
 import io.skep.swarm.image.transfer.ImageHolders;
 import io.skep.swarm.manager.SwarmTeardown;
@@ -217,7 +217,7 @@ class BuildAndCopyTest {
                     200,
                     "{\"Id\":\"sha256:9\",\"RootFS\":{\"Layers\":[\"" + layer + "\"]}}");
 
-            assertThat(PreloadArchive.read(file).isLoaded(A.reader(context))).isEqualTo(layer.equals("sha256:1"));
+            assertThat(new EngineImages(A.reader(context)).hasAllOf(file)).isEqualTo(layer.equals("sha256:1"));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.scenarios.harness.FleetFixture;
 import io.skep.cli.simulated.SimulatedSkep.RunResult;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,6 +143,28 @@ class ImagesBeforeTasksStopTest extends FleetFixture {
     }
 
     @Test
+    void an_image_that_its_registry_lacks_is_copied_from_a_node_that_cannot_run_the_service() throws IOException {
+        world.engine("b").images().add("shop/web:9", "amd64");
+        edit("\"shop/web:1\"", "\"shop/web:9\"\n  constraints = [\"node.hostname!=b\"]");
+
+        succeed("apply", "-auto-approve");
+
+        assertThat(Stream.of("m", "a").flatMap(node -> imagesRunOn(node).stream()))
+                .contains("shop/web:9");
+    }
+
+    @Test
+    void a_new_service_whose_image_is_not_in_its_registry_needs_a_node_that_has_it() throws IOException {
+        writeTopology(HOSTS + SERVICES + "service \"next\" { image = \"shop/web:9\" }\n");
+        assertThat(refusal("apply", "-auto-approve")).contains("cannot pull shop/web:9", "push the image");
+
+        world.engine("b").images().add("shop/web:9", "amd64");
+        succeed("apply", "-auto-approve");
+
+        assertThat(NODES).allMatch(node -> world.engine(node).images().has("shop/web:9"));
+    }
+
+    @Test
     void a_saved_plan_notices_an_image_that_was_pruned_since() throws IOException {
         writeTopology(HOSTS + SERVICES.replaceFirst("info", "debug"));
         succeed("plan", "-out=saved");
@@ -198,8 +221,13 @@ class ImagesBeforeTasksStopTest extends FleetFixture {
                 .anyMatch(image -> image.startsWith("shop/web:2"));
     }
 
+    /** Prunes the busier of the two nodes without the service, so that Swarm picks the other one for a displaced task. */
     private String pruneIdleNode() {
-        String node = NODES.stream().filter(name -> !runsWeb(name)).findFirst().orElseThrow();
+        String node = NODES.stream()
+                .filter(name -> !runsWeb(name))
+                .max(Comparator.comparingInt(
+                        name -> world.engine(name).runningTasks().size()))
+                .orElseThrow();
         world.engine(node).images().remove(web);
         return node;
     }

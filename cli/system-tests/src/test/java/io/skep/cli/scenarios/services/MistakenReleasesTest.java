@@ -155,7 +155,8 @@ class MistakenReleasesTest {
         fleet.edit("swarm {}", "swarm {}\nhook \"push\" {\non = [\"after_join\"]\nlocal = [\"true\"]\n}");
 
         ExpectedWarnings.assertRaised(ServiceWarnings.IMAGE_NOT_RESOLVED, fleet.runSuccessfully("plan", "-out=saved"));
-        assertThat(fleet.runExpecting(6, "apply", "saved")).containsIgnoringWhitespaces("is not in its registry");
+        assertThat(fleet.runExpecting(6, "apply", "saved"))
+                .containsIgnoringWhitespaces("cannot pull web:11", "Correct the image's name and tag");
     }
 
     @Test
@@ -168,7 +169,8 @@ class MistakenReleasesTest {
 
         RunResult result = fleet.run("apply", "saved");
 
-        assertThat(result.out() + result.err()).containsIgnoringWhitespaces("is not in its registry");
+        assertThat(result.out() + result.err())
+                .containsIgnoringWhitespaces("cannot pull web:11", "Correct the image's name and tag");
         assertThat(fleet.swarm().objects("tasks")).hasSize(1);
     }
 

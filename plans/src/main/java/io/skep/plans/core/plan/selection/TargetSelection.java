@@ -3,7 +3,6 @@ package io.skep.plans.core.plan.selection;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.deferral.OmittedDependents;
-import io.skep.plans.core.diff.IgnoreChanges;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.model.Capabilities.Diffing;
 import io.skep.plans.core.model.Capabilities.Sequencing;
@@ -16,7 +15,7 @@ import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.ResourceType.Coupling;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.image.RebuiltTags;
+import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import java.util.ArrayDeque;
@@ -156,7 +155,7 @@ public final class TargetSelection {
         }
         for (Change.Update engine : loadingEngines(inputs, changes)) {
             SortedSet<Address> needed = expandTargets(List.of(engine.address()));
-            if (engine.differences().stream().allMatch(TargetSelection::isLoad)
+            if (engine.differences().stream().allMatch(ArchiveLoads::resolve)
                     && needed.stream()
                             .filter(address -> !address.equals(engine.address()) && !address.is(Kinds.ARCHIVE))
                             .allMatch(address ->
@@ -171,15 +170,9 @@ public final class TargetSelection {
     private static List<Change.Update> loadingEngines(PlanInputs inputs, SortedMap<Address, Change> changes) {
         return changes.values().stream()
                 .flatMap(change -> change instanceof Change.Update update ? Stream.of(update) : Stream.empty())
-                .filter(update -> update.address().is(Kinds.ENGINE)
-                        && inputs.stored(update.address().node()).isPresent()
-                        && update.differences().stream().anyMatch(TargetSelection::isLoad))
+                .filter(update -> ArchiveLoads.arePartOf(update)
+                        && inputs.stored(update.address().node()).isPresent())
                 .toList();
-    }
-
-    private static boolean isLoad(Difference difference) {
-        return Stream.of("preload", RebuiltTags.ATTRIBUTE)
-                .anyMatch(name -> IgnoreChanges.isWithin(difference.path(), name));
     }
 
     private SortedSet<Address> expandTargets(Collection<Address> targets) {

@@ -1,9 +1,8 @@
-package io.skep.provision.archive;
+package io.skep.plans.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.image.ImageTar;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +87,7 @@ class ImageArchiveTest {
 
         assertThat(ImageArchive.read(copy).images())
                 .containsExactly(new ImageArchive.Image(List.of("web:1"), "sha256:cd34"));
-        assertThat(ImageTar.readContents(copy)).containsOnlyKeys("sha256:cd34");
+        assertThat(ImageArchive.readContents(copy)).containsOnlyKeys("sha256:cd34");
     }
 
     private static void writeArchive(OutputStream out, String name, String text) throws IOException {

@@ -1,4 +1,4 @@
-package io.skep.swarm.service.supply;
+package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
@@ -13,8 +13,9 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.placement.Placement;
-import io.skep.swarm.service.rollout.ServiceRequestOptions;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.supply.ImageDelivery;
+import io.skep.swarm.service.supply.ImageNeed;
 import java.util.List;
 
 /**

@@ -1,16 +1,19 @@
-package io.skep.provision.archive;
+package io.skep.plans.image;
 
 import io.skep.plans.core.format.Sha256;
-import io.skep.plans.image.ImageTar;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -27,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record ImageArchive(List<Image> images) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final int BUFFER_SIZE = 1 << 16;
 
     /**
      * An image in the archive.
@@ -50,11 +54,39 @@ public record ImageArchive(List<Image> images) {
      * @throws IOException with a user-facing message if the file is not a readable image archive
      */
     public static ImageArchive read(Path file) throws IOException {
-        try {
-            return new ImageArchive(parseImages(ImageTar.readManifest(file)));
+        List<Image> images = new ArrayList<>();
+        for (JsonNode image : readManifest(file)) {
+            List<String> tags = new ArrayList<>();
+            image.path("RepoTags").forEach(tag -> tags.add(tag.asString("")));
+            images.add(new Image(tags, imageId(image.path("Config").asString(""))));
+        }
+        return new ImageArchive(images);
+    }
+
+    /** Returns the archive's {@code manifest.json}, which lists its images. */
+    public static JsonNode readManifest(Path file) throws IOException {
+        try (TarArchiveInputStream tar = open(file)) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (entry.getName().replaceFirst("^\\./", "").equals("manifest.json")) {
+                    return JSON.readTree(tar.readAllBytes());
+                }
+            }
+            throw new IOException("it has no manifest.json (`docker save` writes one)");
         } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw new IOException(file + " is not an image archive: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the content of each image in the archive, by the image's ID. */
+    public static Map<String, ImageContent> readContents(Path file) throws IOException {
+        Map<String, ImageContent> contents = new HashMap<>();
+        try (TarArchiveInputStream tar = open(file)) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                String id = imageId(entry.getName());
+                ImageContent.ofEntry(entry.getSize(), tar).ifPresent(content -> contents.put(id, content));
+            }
+        }
+        return contents;
     }
 
     /** Returns a shell-safe ID for the archive's contents. The same images with the same tags have the same ID. */
@@ -84,9 +116,9 @@ public record ImageArchive(List<Image> images) {
      * has names of its own, so that every image store reads the manifest.
      */
     public static void copyWithTag(Path from, Path to, String tag) throws IOException {
-        try (TarArchiveInputStream in = ImageTar.open(from);
+        try (TarArchiveInputStream in = open(from);
                 TarArchiveOutputStream out =
-                        new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(to), 1 << 16))) {
+                        new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(to), BUFFER_SIZE))) {
             out.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
             out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
@@ -110,13 +142,19 @@ public record ImageArchive(List<Image> images) {
         }
     }
 
-    private static List<Image> parseImages(byte[] manifest) {
-        List<Image> images = new ArrayList<>();
-        for (JsonNode image : JSON.readTree(manifest)) {
-            List<String> tags = new ArrayList<>();
-            image.path("RepoTags").forEach(tag -> tags.add(tag.asString()));
-            images.add(new Image(tags, ImageTar.imageId(image.path("Config").asString(""))));
-        }
-        return images;
+    private static TarArchiveInputStream open(Path file) throws IOException {
+        BufferedInputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER_SIZE);
+        raw.mark(2);
+        boolean compressed = raw.read() == 0x1f && raw.read() == 0x8b;
+        raw.reset();
+        return new TarArchiveInputStream(compressed ? new GZIPInputStream(raw, BUFFER_SIZE) : raw);
+    }
+
+    /**
+     * Returns an image's ID from the path of its configuration, which is {@code <digest>.json} in older archives and
+     * {@code blobs/sha256/<digest>} in newer ones.
+     */
+    private static String imageId(String configPath) {
+        return "sha256:" + configPath.replaceAll(".*/|\\.json$", "");
     }
 }
