@@ -138,7 +138,7 @@ final class ServiceForecast {
         FateForecast forecast = new FateForecast(
                 swarm,
                 before,
-                update.after().isPresent() ? after : before,
+                ServiceSpec.of(tasks().replacingSpec()),
                 hosts,
                 taskNodes.map(_ -> hosts.stream().filter(this::hasTask).toList()),
                 receivers(placementAfter),

@@ -42,16 +42,27 @@ public final class TaskFilesForecast implements Forecast.Surveyed {
 
         /** Returns the files in anonymous volumes that would be erased, because the plan may end their tasks. */
         List<TaskFiles> erasedFiles() {
-            String name = ObjectNames.dockerName(update.address());
-            return ImageVolumes.writtenBefore(context).stream()
-                    .filter(files -> files.service().equals(name) && !isKept(files) && mayEndOn(files.host()))
+            ServiceSpec after = ServiceSpec.of(update.after().orElse(Entries.NONE));
+            return written()
+                    .filter(files -> !files.isKeptBy(after) && !isKeptByCommand(files) && mayEndOn(files.host()))
                     .toList();
         }
 
+        /** Returns the spec by which the tasks are replaced. Files that a command keeps change the update order. */
+        Entries replacingSpec() {
+            return KeptVolumes.of(written().filter(this::isKeptByCommand).toList())
+                    .addTo(update.after().orElse(before()));
+        }
+
+        private Stream<TaskFiles> written() {
+            String name = ObjectNames.dockerName(update.address());
+            return ImageVolumes.writtenBefore(context).stream()
+                    .filter(files -> files.service().equals(name));
+        }
+
         /** A command that restarts a single task keeps its files first. */
-        private boolean isKept(TaskFiles files) {
-            return files.isKeptBy(ServiceSpec.of(update.after().orElse(Entries.NONE)))
-                    || (context.isCommand() && stops.contains(TaskStop.RESTART) && files.matterTo(before()));
+        private boolean isKeptByCommand(TaskFiles files) {
+            return context.isCommand() && stops.contains(TaskStop.RESTART) && files.matterTo(before());
         }
 
         boolean isSingle() {

@@ -161,9 +161,17 @@ public record PlaceVolume(Address address, Address host, Entries spec) implement
     public List<Effect> effects(PlanContext context) {
         boolean isInUse = LocalVolumeSpec.before(context, address)
                 .filter(before -> before.status() != LocalVolumeSpec.Status.UNDECLARED)
+                .filter(before -> !isOnlyRecorded(before, context.change(address)))
                 .isPresent();
         boolean pauses = isInUse && !LocalVolumeSpec.goesUnnoticed(context.change(address));
         return pauses || isInterruptible() ? List.of(new Effect.InterruptsUsers(address)) : List.of();
+    }
+
+    /** A command, or an apply that was interrupted, may have set a volume up without storing it. */
+    private boolean isOnlyRecorded(LocalVolumeSpec before, Change change) {
+        return change instanceof Change.Create
+                && before.status() == LocalVolumeSpec.Status.ACTIVE
+                && before.hostAddress().equals(host);
     }
 
     @Override

@@ -139,7 +139,7 @@ public record KeptVolumes(SortedMap<String, String> byPath) {
     }
 
     private static Entries anonymousMount(String path) {
-        return Values.textEntries(Map.of("type", "volume", "target", path)).with("read_only", Values.bool(false));
+        return Values.textEntries(Map.of("type", "volume", "target", path));
     }
 
     private static Entries naming(Entries mount, String volume) {

@@ -218,9 +218,10 @@ class AnonymousVolumesTest extends FleetFixture {
         deploy(SERVICE.replace("# more", "update { order = \"start-first\" }"));
         TaskWrites.write(world, "cms", "/uploads");
 
-        succeed("restart", "-service=cms", "-auto-approve");
+        assertThat(succeed("restart", "-service=cms", "-auto-approve"))
+                .contains("WILL BE DOWN", "old tasks stop first");
 
-        assertThat(succeed("plan")).doesNotContain("outside");
+        assertThat(succeed("plan")).doesNotContain("outside", "service.cms will", "WILL BE DOWN");
     }
 
     @Test

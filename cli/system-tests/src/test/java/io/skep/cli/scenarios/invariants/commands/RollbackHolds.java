@@ -22,9 +22,11 @@ public final class RollbackHolds implements Invariant {
         boolean isRollback = result.command().filter(run -> run.is("rollback")).isPresent();
         if (operation.verb().equals("apply") && !operation.argument().equals(topology)) {
             topology = operation.argument();
-            beforeRelease = isRolledBack ? beforeRelease : running;
-            isRolledBack = false;
+            Optional<String> before = isRolledBack ? beforeRelease : running;
             running = specOfWeb(harness);
+            // An edit during the hold becomes part of the live release.
+            beforeRelease = isHeld(harness) ? running : before;
+            isRolledBack = false;
         } else if (isRollback && operation.isUndisturbed() && beforeRelease.isPresent()) {
             isRolledBack = true;
             if (!result.command().orElseThrow().succeeded()) {
@@ -36,6 +38,12 @@ public final class RollbackHolds implements Invariant {
         return !isRolledBack || specOfWeb(harness).equals(beforeRelease)
                 ? Optional.empty()
                 : Optional.of("web has " + specOfWeb(harness) + ", and had " + beforeRelease + " before its release");
+    }
+
+    private static boolean isHeld(SimulationHarness harness) {
+        return harness.store().load().stream()
+                .flatMap(state -> state.releases().values().stream())
+                .anyMatch(record -> record.hold().isPresent());
     }
 
     /** Reads only the service, because this runs after every apply of every series. */
