@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Renders what a rollback takes back, as text or as JSON. It names variables, and never shows their values. */
 public record RollbackView(RollbackOperation operation) {
@@ -71,12 +72,17 @@ public record RollbackView(RollbackOperation operation) {
                 + ":";
     }
 
-    /** Returns the releases between the one that runs and the target, the newest first. */
+    /** Returns the releases that have led from the target to the one that runs, the newest first. */
     private List<Release> passedOver() {
         ReleaseRecord record = operation.state().record();
-        long newest = operation.state().isUnfinished() ? record.live() : record.live() - 1;
-        return record.releases().reversed().stream()
-                .filter(release -> release.number() > operation.target().number() && release.number() <= newest)
+        return Stream.iterate(
+                        record.liveRelease(),
+                        Optional::isPresent,
+                        later -> later.flatMap(release -> record.release(release.previous())))
+                .limit(record.releases().size())
+                .flatMap(Optional::stream)
+                .skip(operation.state().isUnfinished() ? 0 : 1)
+                .filter(release -> release.number() > operation.target().number())
                 .toList();
     }
 

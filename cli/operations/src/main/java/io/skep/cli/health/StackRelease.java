@@ -24,13 +24,17 @@ public record StackRelease(ReleaseSubject subject, Release release, Standing sta
         RESTORING
     }
 
-    /** Returns each stack's live release, followed by an unfinished one. A module's helper services are left out. */
+    /** Returns each stack's live release, followed by an unfinished one. */
     public static List<StackRelease> listIn(State state) {
+        return stacksIn(state).stream().flatMap(stack -> of(stack).stream()).toList();
+    }
+
+    /** Returns the stacks, and the services that are in none, except a module's helpers. */
+    public static List<ReleaseState> stacksIn(State state) {
         Set<String> helpers = ProxiedSite.helpersIn(state);
         return ReleaseState.allOf(state).stream()
                 .filter(stack -> stack.subject().isStack()
                         || !helpers.contains(stack.subject().name()))
-                .flatMap(stack -> of(stack).stream())
                 .toList();
     }
 

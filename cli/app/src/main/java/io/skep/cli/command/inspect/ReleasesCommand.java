@@ -1,5 +1,6 @@
 package io.skep.cli.command.inspect;
 
+import io.skep.cli.health.StackRelease;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
@@ -42,7 +43,7 @@ public final class ReleasesCommand extends TopologyCommand {
     private ExitCode list(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
         State state = session.store().load().orElseThrow();
         List<ReleaseState> stacks =
-                name.map(given -> List.of(find(state, given))).orElseGet(() -> ReleaseState.allOf(state));
+                name.map(given -> List.of(find(state, given))).orElseGet(() -> StackRelease.stacksIn(state));
         ReleasesView view = new ReleasesView(ReleaseList.read(access.readContext(), stacks));
         out().println(options.output().json() ? view.json() : view.text());
         return ExitCode.SUCCESS;

@@ -89,7 +89,7 @@ class KeptReleasesTest extends FleetFixture {
         rollBack("-to=1");
         release(Map.of("web", "web:6"));
 
-        rollBack();
+        assertThat(rollBack()).doesNotContain("also takes back");
 
         assertThat(releases())
                 .containsExactly("6 kept web:6", "5 kept web:5", "4 kept web:4", "3 kept web:3", "1 live web:1");
