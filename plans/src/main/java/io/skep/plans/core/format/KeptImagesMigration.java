@@ -61,25 +61,28 @@ public final class KeptImagesMigration {
             plan.withObjectProperty("fingerprints").remove(List.of(old, merged));
         }
         rename(plan);
-        plan.path("steps").forEach(planned -> renameStep(plan, planned));
+        for (JsonNode planned : plan.path("steps")) {
+            if (planned.path("step") instanceof ObjectNode step) {
+                renameStep(plan, step);
+            }
+        }
     }
 
     private static String addressOf(JsonNode change) {
-        return change.iterator().next().path("address").asString("");
+        return change.valueStream().findFirst().orElse(change).path("address").asString("");
     }
 
     private static void removeSteps(ObjectNode plan, String address) {
         plan.withArrayProperty("steps")
                 .removeIf(planned -> planned.path("id").asString("").startsWith(address + "/"));
         for (JsonNode planned : plan.path("steps")) {
-            ((ObjectNode) planned)
-                    .withArrayProperty("after")
-                    .removeIf(id -> id.asString("").startsWith(address + "/"));
+            if (planned.path("after") instanceof ArrayNode after) {
+                after.removeIf(id -> id.asString("").startsWith(address + "/"));
+            }
         }
     }
 
-    private static void renameStep(ObjectNode plan, JsonNode planned) {
-        ObjectNode step = (ObjectNode) planned.path("step");
+    private static void renameStep(ObjectNode plan, ObjectNode step) {
         Map.of("KeepImages", "CopyImages", "ReleaseImages", "RemoveNodeImages").forEach((old, name) -> {
             if (step.has(old)) {
                 step.set(name, step.remove(old));
@@ -101,9 +104,10 @@ public final class KeptImagesMigration {
         for (String old : resources.propertyNames().stream()
                 .filter(address -> address.startsWith(OLD))
                 .toList()) {
-            ObjectNode kept = (ObjectNode) resources.remove(old);
-            removeNeed(kept, renamed(old));
-            if (resources.putIfAbsent(renamed(old), kept) instanceof ObjectNode built) {
+            JsonNode removed = resources.remove(old);
+            removeNeed(removed, renamed(old));
+            if (resources.putIfAbsent(renamed(old), removed) instanceof ObjectNode built
+                    && removed instanceof ObjectNode kept) {
                 built.withObjectProperty("spec").setAll(kept.withObjectProperty("spec"));
                 built.withArrayProperty("needs").addAll(kept.withArrayProperty("needs"));
             }
