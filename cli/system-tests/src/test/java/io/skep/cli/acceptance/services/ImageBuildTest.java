@@ -30,7 +30,7 @@ class ImageBuildTest {
     private static final String TOPOLOGY = """
             skep {
               name            = "built"
-              accept_warnings = ["sensitive-build-argument"]
+              accept_warnings = { sensitive-build-argument = "The test checks that no output shows it." }
             }
 
             variable "token" { sensitive = true }
@@ -144,16 +144,19 @@ class ImageBuildTest {
 
     @Test
     @Order(3)
-    void builds_on_a_host_of_either_store_and_keeps_two_images_for_a_rollback() throws Exception {
+    void builds_on_a_host_of_either_store_and_prunes_what_no_rollback_needs() throws Exception {
         example.edit("target  = \"app\"", "target  = \"app\"\n  build_host = host.containerd");
         deploy("three");
+        deploy("three-b");
+        deploy("three-c");
         example.edit("host.containerd", "host.classic");
         deploy("four");
         assertThat(deploy("five")).contains("sending 1 of 3 layers").doesNotContain("sending 3 of 3");
+        // Of the seven builds, the oldest is gone.
         for (String host : HOSTS) {
             assertThat(builtImages(example.lab().exec(host, "docker", "image", "ls")))
                     .as(host)
-                    .hasSize(2);
+                    .hasSize(6);
         }
         assertThat(example.lab().exec("containerd", "docker", "image", "ls"))
                 .noneMatch(line -> line.startsWith("<none>"));
