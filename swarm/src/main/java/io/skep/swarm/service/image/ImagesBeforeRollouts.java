@@ -2,6 +2,7 @@ package io.skep.swarm.service.image;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.config.ImpliedPackage;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
@@ -55,10 +56,22 @@ public final class ImagesBeforeRollouts implements OrderRule {
     /** The kinds that neither supply an image nor change what a node can pull. */
     private static final Set<String> SWARM_OBJECTS = Set.of(Kinds.SERVICE, Kinds.NETWORK, Kinds.SECRET, Kinds.CONFIG);
 
-    /** The kinds that change with many releases, and give a node no image that it cannot pull, except a built one. */
-    private static final Set<String> NO_HELP_TO_PULL =
-            Set.of(Kinds.IMAGE, Kinds.NODE_IMAGES, Kinds.JOB_TIMERS, Kinds.BACKUP);
+    /**
+     * The kinds that give a node no image that it cannot pull, except a built one. Any other kind may: a host setting or a provider's
+     * resource can do anything, and a wrong refusal would have no way out.
+     */
+    private static final Set<String> NO_HELP_TO_PULL = Set.of(
+            Kinds.IMAGE,
+            Kinds.NODE_IMAGES,
+            Kinds.JOB_TIMERS,
+            Kinds.VOLUME,
+            Kinds.BACKUP,
+            Kinds.RESTIC,
+            Kinds.CONFIG_NETWORK,
+            Kinds.USER);
 
+    private static final List<Address> OWN_PROGRAMS =
+            Stream.of(ImpliedPackage.values()).map(ImpliedPackage::address).toList();
     private static final Set<String> REGISTRY_ACCESS = Set.of(Kinds.FILE, Kinds.FIREWALL, Kinds.WIREGUARD);
     private static final Set<String> OF_IMAGE = Set.of("image", "resolve_image", "registry_auth", "mode");
     private static final Set<String> OF_PLACEMENT = Set.of("constraints", "platforms", "resources");
@@ -153,7 +166,9 @@ public final class ImagesBeforeRollouts implements OrderRule {
         }
         Set<String> cures = changes.stream()
                 .filter(Change::builds)
-                .map(change -> change.address().kind())
+                .map(Change::address)
+                .filter(address -> !OWN_PROGRAMS.contains(address.block()))
+                .map(Address::kind)
                 .filter(kind -> !SWARM_OBJECTS.contains(kind))
                 .collect(Collectors.toSet());
         Map<Address, Shortage> found = new TreeMap<>();

@@ -109,6 +109,14 @@ class ImagesBeforeTasksStopTest extends FleetFixture {
     }
 
     @Test
+    void a_new_volume_in_the_same_plan_does_not_put_off_the_refusal() throws IOException {
+        writeTopology(HOSTS + SERVICES.replace("web:1", "web:2") + "volume \"data\" { host = host.all[\"a\"] }\n");
+        world.registry().takeDown();
+
+        assertThat(refusal("plan")).contains("Image is not available", "shop/web:2 is missing on");
+    }
+
+    @Test
     void a_new_variable_needs_no_registry_and_no_extra_step_while_all_nodes_have_the_image() throws IOException {
         writeTopology(HOSTS + SERVICES.replace("info", "debug"));
         world.registry().takeDown();
