@@ -3,7 +3,9 @@ package io.skep.swarm.service;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
 
 /** The changes whose steps wait for new tasks of a service, and so fail if a task cannot start. */
@@ -26,9 +28,18 @@ public enum AwaitedTasks implements Trigger {
         boolean startsTasks = switch (change) {
             // One that is in the state is being repaired or resumed, and must not hold up the rest of the plan.
             case Change.Create _ -> stored.isEmpty();
-            case Change.Update _ -> rollsOut || after.knownReplicas().orElse(0L) > before;
+            case Change.Update _ ->
+                rollsOut || after.knownReplicas().orElse(0L) > before || narrowsPlacement(change, after);
             default -> true;
         };
         return startsTasks && !after.mode().isGlobal();
+    }
+
+    /** Swarm replaces a task whose node breaks a new constraint. That of a volume only keeps a task where its data is. */
+    private static boolean narrowsPlacement(Change change, ServiceSpec after) {
+        List<String> before =
+                ServiceSpec.of(change.valuesBefore().orElse(Entries.NONE)).constraints();
+        return after.constraints().stream()
+                .anyMatch(constraint -> !before.contains(constraint) && !constraint.contains(LocalVolumeSpec.gate("")));
     }
 }

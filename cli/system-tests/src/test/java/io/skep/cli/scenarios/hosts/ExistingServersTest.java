@@ -16,7 +16,8 @@ class ExistingServersTest extends ProviderVmsFixture {
         world.write("foxtrot", "/proc/sys/kernel/hostname", "vps-4711\n");
 
         edit("replicas = 4", "constraints = [\"node.hostname==foxtrot\"]");
-        assertThat(succeed("plan")).contains("no node has the hostname foxtrot; host foxtrot calls itself vps-4711");
+        assertThat(succeed("plan", "-accept=no-suitable-node"))
+                .contains("no node has the hostname foxtrot; host foxtrot calls itself vps-4711");
 
         edit("hostname==foxtrot", "hostname==vps-4711");
         assertThat(succeed("plan")).doesNotContain("no-suitable-node");

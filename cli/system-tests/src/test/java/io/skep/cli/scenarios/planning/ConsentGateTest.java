@@ -128,6 +128,20 @@ class ConsentGateTest {
         fleet.runExpecting(8, "plan");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", volumes: ['data:/data']"})
+    void a_new_constraint_that_would_evict_a_running_task_for_good_is_refused(String mounts) throws IOException {
+        String compose = "services: { db: { image: 'db:2'" + mounts + "%s } }\nvolumes: { data: {} }";
+        Files.writeString(directory.resolve("compose.yaml"), compose.formatted(""));
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        Files.writeString(
+                directory.resolve("compose.yaml"),
+                compose.formatted(", deploy: { placement: { constraints: ['node.labels.disk==ssd'] } }"));
+
+        assertThat(fleet.runExpecting(8, "apply", "-auto-approve")).contains(ServiceWarnings.NO_SUITABLE_NODE.label());
+    }
+
     @Test
     void tasks_without_a_node_refuse_their_own_service_and_no_other() throws IOException {
         String nowhere = "db: { image: 'db:2', deploy: { update_config: { failure_action: pause },"

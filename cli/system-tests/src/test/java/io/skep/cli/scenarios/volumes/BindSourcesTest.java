@@ -135,8 +135,9 @@ class BindSourcesTest {
         assertThat(callsOfPlan(readOnly(service(SPREAD, "/a", "/b", "/c")))).isEqualTo(one);
         // A simulated host counts the connection and the command.
         assertThat(one - none).isEqualTo(2 * 3);
-        // For a mount that the service can write to, each node's containers and volumes are listed too.
-        assertThat(callsOfPlan(service(SPREAD, "/a", "/b", "/c")) - one).isEqualTo(2 * 3 * 3);
+        // For a mount that the service can write to, each node's containers and volumes are listed too, and one
+        // manager is asked for the volumes that the image declares.
+        assertThat(callsOfPlan(service(SPREAD, "/a", "/b", "/c")) - one).isEqualTo(2 * 3 * 3 + 1);
     }
 
     private static String readOnly(String service) {

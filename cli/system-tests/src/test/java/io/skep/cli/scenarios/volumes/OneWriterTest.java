@@ -170,7 +170,7 @@ class OneWriterTest extends FleetFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"apply", "restart -service=db", "rollback db"})
+    @ValueSource(strings = {"apply", "restart -service=db"})
     void a_killed_run_leaves_the_service_stopped_until_the_next_apply(String command) throws IOException {
         deploy(DB.replace("#more", "lifecycle { ignore_changes = [replicas] }"));
         edit("v1", "v2");
@@ -186,6 +186,23 @@ class OneWriterTest extends FleetFixture {
         assertNoChanges();
         succeed("rollback", "db", "-auto-approve");
         assertRuns("v1");
+    }
+
+    @Test
+    void a_killed_rollback_leaves_the_service_stopped_until_the_next_apply_finishes_it() throws IOException {
+        deploy(DB.replace("#more", "lifecycle { ignore_changes = [replicas] }"));
+        edit("v1", "v2");
+        succeed("apply", "-auto-approve");
+
+        kill(() -> StoppedSpec.isStopped(db()), "rollback db");
+
+        assertThat(status()).contains("Service db is stopped for an update", "apply");
+        succeed("apply", "-auto-approve");
+        assertRuns("v1");
+        assertNoChanges();
+        succeed("rollback", "-lift", "db");
+        succeed("apply", "-auto-approve");
+        assertRuns("v2");
     }
 
     @Test
