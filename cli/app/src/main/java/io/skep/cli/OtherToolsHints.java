@@ -144,7 +144,7 @@ final class OtherToolsHints {
                         "To release the state's lock, run `skep force-unlock ID`. To unlock the swarm, run `skep swarm unlock`.";
                     case "events" ->
                         "To list the earlier applies, run `skep history`. For the present, run `skep status`.";
-                    case "dashboard", "watch", "stats" -> "To watch the cluster in a browser, run `skep ui`.";
+                    case "dashboard", "watch" -> "To watch the cluster in a browser, run `skep ui`.";
                     case "docs", "doc", "man" -> "To look up a block or a field, run `skep explain NAME`.";
                     default -> null;
                 });

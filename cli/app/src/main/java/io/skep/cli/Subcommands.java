@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import io.skep.cli.command.inspect.StatsCommand;
 import io.skep.cli.command.connect.ConfigCommand;
 import io.skep.cli.command.connect.ContextCommand;
 import io.skep.cli.command.connect.EnvCommand;
@@ -84,6 +85,7 @@ final class Subcommands {
                     "Inspect the cluster",
                     List.of(
                             new Subcommand("ui", UiCommand::new),
+                            new Subcommand("stats", StatsCommand::new),
                             new Subcommand("output", OutputCommand::new),
                             new Subcommand("show", ShowCommand::new),
                             new Subcommand("history", HistoryCommand::new),

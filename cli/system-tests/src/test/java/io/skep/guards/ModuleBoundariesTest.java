@@ -35,6 +35,7 @@ class ModuleBoundariesTest {
             "stack",
             "cluster",
             "health",
+            "usage",
             "fake");
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.util.StringJoiner;
 /** Words counts and long lists the same way in every message. */
 public final class Wording {
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
+    private static final List<String> BINARY_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
     private static final int MAX_ERROR_OUTPUT = 2000;
 
     private Wording() {}
@@ -39,15 +40,24 @@ public final class Wording {
 
     /** Returns a size in decimal units, such as {@code 1.5 GB}. */
     public static String bytes(long bytes) {
+        return size(bytes, 1000, UNITS);
+    }
+
+    /** Like {@link #bytes}, in the powers of 1024 that Docker uses for memory. */
+    public static String memory(long bytes) {
+        return size(bytes, 1024, BINARY_UNITS);
+    }
+
+    private static String size(long bytes, int base, List<String> units) {
         double amount = bytes;
         int unit = 0;
-        while (amount >= 1000 && unit < UNITS.size() - 1) {
-            amount /= 1000;
+        while (amount >= base && unit < units.size() - 1) {
+            amount /= base;
             unit++;
         }
         return unit == 0
                 ? bytes + " B"
-                : String.format(Locale.ROOT, amount < 10 ? "%.1f %s" : "%.0f %s", amount, UNITS.get(unit));
+                : String.format(Locale.ROOT, amount < 10 ? "%.1f %s" : "%.0f %s", amount, units.get(unit));
     }
 
     /** Returns an age in its largest unit that gives at least 2, such as {@code 5 hours}. */

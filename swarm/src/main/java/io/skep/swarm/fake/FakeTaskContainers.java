@@ -1,5 +1,7 @@
 package io.skep.swarm.fake;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Instant;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import java.util.List;
@@ -11,6 +13,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The containers of one fake engine's tasks. They are derived from the swarm's tasks. */
 public final class FakeTaskContainers {
+    private static final long NANO_CPUS_USED = 10_000_000;
+    private static final long BYTES_USED = 32 << 20;
+
+    private final Map<String, ObjectNode> endStates = new ConcurrentHashMap<>();
+    private final Map<String, Long> samples = new ConcurrentHashMap<>();
     private final FakeEngine engine;
     private final FakeShutdowns shutdowns;
     private volatile Function<String, Map<String, String>> anonymousVolumes = _ -> Map.of();
@@ -23,6 +30,21 @@ public final class FakeTaskContainers {
     /** Sets where the engine finds a task's anonymous volumes. For a task's ID, it gives their names by their paths. */
     public void readAnonymousVolumesFrom(Function<String, Map<String, String>> source) {
         anonymousVolumes = source;
+    }
+
+    /** Sets further fields of the {@code State} that the engine reports for a task's container. */
+    public void setState(String taskId, ObjectNode state) {
+        endStates.put("c" + taskId, state);
+    }
+
+    /** Each sample is a second later than the task's last one. */
+    private ObjectNode sample(SwarmTask task) {
+        long second = samples.merge(task.id(), 1L, Long::sum);
+        ObjectNode stats =
+                EngineJson.object().put("read", Instant.ofEpochSecond(second).toString());
+        stats.withObject("/cpu_stats/cpu_usage").put("total_usage", second * NANO_CPUS_USED);
+        stats.putObject("memory_stats").put("usage", BYTES_USED);
+        return stats;
     }
 
     List<SwarmTask> running() {
@@ -38,14 +60,17 @@ public final class FakeTaskContainers {
         return withContainers().stream().map(this::toSummary).toList();
     }
 
-    /** Handles a request that inspects a task's container, or sends it a signal. */
+    /** Handles a request that inspects or measures a task's container, or sends it a signal. */
     FakeResponse handle(String path) {
         Optional<SwarmTask> task = withContainers().stream()
                 .filter(running -> path.contains("/" + running.containerId() + "/"))
                 .findFirst();
-        if (path.endsWith("/json")) {
+        if (path.endsWith("/stats")) {
+            return FakeResponse.ok(task.isPresent() ? sample(task.get()) : EngineJson.object());
+        } else if (path.endsWith("/json")) {
             ObjectNode container = EngineJson.object();
             container.putObject("State").put("Running", task.isPresent());
+            container.withObject("/State").setAll(endStates.getOrDefault(path.split("/", -1)[2], EngineJson.object()));
             task.ifPresent(running -> container.put("Image", running.template().image()));
             return FakeResponse.ok(container);
         }

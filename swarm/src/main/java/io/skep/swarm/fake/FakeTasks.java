@@ -385,7 +385,9 @@ final class FakeTasks {
         if (!error.isEmpty()) {
             status.put("Err", error);
         }
-        if (state.equals("running")) {
+        if (state.equals("failed") || state.equals("complete")) {
+            status.putObject("ContainerStatus").put("ContainerID", "c" + FakeStore.idOf(task));
+        } else if (state.equals("running")) {
             status.putObject("ContainerStatus").put("PID", TASK_PID).put("ContainerID", "c" + FakeStore.idOf(task));
             task.path(ENDPOINT)
                     .path("Ports")

@@ -184,10 +184,10 @@ public record ServiceStatus(
     private static String startError(List<SwarmTask> tasks, boolean isShort) {
         return TaskFailures.bySlot(tasks).stream()
                 .map(List::getLast)
-                .filter(task -> task.state().equals("pending")
+                .filter(task -> Set.of("new", "pending").contains(task.state())
                         ? !task.isUnwanted()
                         : isShort && task.state().equals("rejected"))
-                .map(SwarmTask::error)
+                .map(SwarmTask::reason)
                 .filter(error -> !error.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -1,5 +1,6 @@
 package io.skep.swarm.health;
 
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -19,7 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything that one manager knows about the swarm. Reading it contacts no other host, so it is cheap enough to poll.
+ * Everything that one manager knows about the swarm. Reading it asks another host only once about each task that has
+ * failed there, so it is cheap enough to poll.
  *
  * @param manager the host that was queried
  * @param tasks all tasks, including the task history
@@ -57,26 +59,26 @@ public record SwarmOverview(
      *
      * @param preferred the manager to try first, because a search waits for every manager that does not respond
      */
-    public static Optional<SwarmOverview> read(ReadContext context, Optional<Address> preferred)
+    public static Optional<SwarmOverview> read(ReadContext context, Optional<Address> preferred, TaskCauses causes)
             throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> known =
                 preferred.isPresent() ? Managers.reach(context, preferred.get()) : Optional.empty();
         Optional<Managers.SearchResult.Reached> reached = known.isPresent() ? known : Managers.require(context);
-        return reached.isPresent() ? Optional.of(read(context, reached.get())) : Optional.empty();
+        return reached.isPresent() ? Optional.of(read(context, reached.get(), causes)) : Optional.empty();
     }
 
-    private static SwarmOverview read(ReadContext context, Managers.SearchResult.Reached reached)
+    private static SwarmOverview read(ReadContext context, Managers.SearchResult.Reached reached, TaskCauses causes)
             throws RemoteException, InterruptedException {
         EngineReader manager = new ListingEngineReader(reached.engine());
         SwarmStatus status = SwarmStatusReader.readFromManager(
                 context,
                 new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()),
                 /* queryHosts= */ false,
-                Map.of());
+                Map.of(), causes);
         return new SwarmOverview(
                 reached.host(),
                 status,
-                TaskListing.read(context, manager).tasks(),
+                TaskListing.read(context, manager, causes).tasks(),
                 readNodes(manager),
                 readRollouts(manager),
                 readPorts(manager),

@@ -1,5 +1,6 @@
 package io.skep.swarm.health;
 
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.plans.resource.RaftQuorum;
 import java.time.Instant;
 import java.util.List;

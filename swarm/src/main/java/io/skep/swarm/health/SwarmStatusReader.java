@@ -1,5 +1,7 @@
 package io.skep.swarm.health;
 
+import io.skep.swarm.service.task.TaskCauses;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
@@ -40,15 +42,15 @@ public final class SwarmStatusReader {
             throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> reached = Managers.require(context);
         return reached.isPresent()
-                ? Optional.of(readFromManager(context, reached.get(), /* queryHosts= */ true, backupStops))
+                ? Optional.of(readFromManager(context, reached.get(), /* queryHosts= */ true, backupStops, new TaskCauses()))
                 : Optional.empty();
     }
 
-    /** Reads the status without querying the other hosts, or returns empty if no manager can report it. */
+    /** Reads the status without what only each node knows of itself, or returns empty if no manager can report it. */
     public static Optional<SwarmStatus> readFromManagerOnly(ReadContext context)
             throws RemoteException, InterruptedException {
         return Managers.find(context) instanceof Managers.SearchResult.Reached reached
-                ? Optional.of(readFromManager(context, reached, /* queryHosts= */ false, Map.of()))
+                ? Optional.of(readFromManager(context, reached, /* queryHosts= */ false, Map.of(), new TaskCauses()))
                 : Optional.empty();
     }
 
@@ -57,7 +59,8 @@ public final class SwarmStatusReader {
             ReadContext context,
             Managers.SearchResult.Reached reached,
             boolean queryHosts,
-            Map<String, Instant> backupStops)
+            Map<String, Instant> backupStops,
+            TaskCauses causes)
             throws RemoteException, InterruptedException {
         EngineReader manager = reached.engine();
         List<List<ObjectNode>> lists = FanOut.map(
@@ -65,7 +68,7 @@ public final class SwarmStatusReader {
         List<NodeView> nodes = lists.get(0).stream().map(NodeView::new).toList();
         List<SwarmService> services =
                 lists.get(1).stream().map(SwarmService::new).toList();
-        List<SwarmTask> tasks = lists.get(2).stream().map(SwarmTask::new).toList();
+        List<SwarmTask> tasks = causes.explain(context, manager, lists.get(2).stream().map(SwarmTask::new).toList());
         List<SwarmNetwork> networks =
                 lists.get(3).stream().map(SwarmNetwork::new).toList();
         return new SwarmStatus(

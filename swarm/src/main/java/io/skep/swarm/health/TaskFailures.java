@@ -1,5 +1,7 @@
 package io.skep.swarm.health;
 
+import io.skep.swarm.engineapi.document.TaskCause;
+import java.util.Optional;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import java.time.Duration;
@@ -17,14 +19,12 @@ import java.util.stream.Collectors;
  * task in a crash loop is running most of the time.
  *
  * @param count the number of failed tasks
- * @param lastError the error of the task that failed last
+ * @param lastError why the task that failed last has ended
  * @param repeated whether the replacement of a failed task has failed too. A power cut fails many tasks, but each only once.
+ * @param finished whether the engines say that each of the tasks has exited by itself with status 0
  */
-public record TaskFailures(int count, String lastError, boolean repeated) {
-    public static final TaskFailures NONE = new TaskFailures(0, "", /* repeated= */ false);
-
-    /** The error of a task that should have kept running, but has succeeded. */
-    public static final String CLEAN_EXIT = "the task exited with code 0";
+public record TaskFailures(int count, String lastError, boolean repeated, boolean finished) {
+    public static final TaskFailures NONE = new TaskFailures(0, "", /* repeated= */ false, /* finished= */ false);
 
     /**
      * The minimum time without a failure after which a slot counts as recovered. After repeated failures, the time must
@@ -82,9 +82,9 @@ public record TaskFailures(int count, String lastError, boolean repeated) {
         if (failed.isEmpty()) {
             return NONE;
         }
-        String error = failed.getLast().error();
         boolean repeated = bySlot(failed).size() < failed.size();
-        return new TaskFailures(failed.size(), error.isEmpty() ? CLEAN_EXIT : error, repeated);
+        boolean finished = failed.stream().allMatch(task -> task.cause().equals(Optional.of(new TaskCause.Finished())));
+        return new TaskFailures(failed.size(), failed.getLast().reason(), repeated, finished);
     }
 
     /**
@@ -124,12 +124,8 @@ public record TaskFailures(int count, String lastError, boolean repeated) {
                         && startTime(replacement).plus(REPORT_DELAY).isBefore(endTime(task)));
     }
 
-    /** Returns whether a task crashed. An exit code of 0 counts only if the task is meant to run forever. */
     private static boolean hasCrashed(SwarmTask task) {
-        return task.hasFailed()
-                || (task.isComplete()
-                        && task.jobIteration().isEmpty()
-                        && task.template().restartCondition().equals("any"));
+        return task.hasFailed() || task.hasEndedUnexpectedly();
     }
 
     private static Instant endTime(SwarmTask task) {

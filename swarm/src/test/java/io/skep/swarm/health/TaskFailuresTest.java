@@ -18,7 +18,7 @@ class TaskFailuresTest {
     @Test
     void a_crash_loop_shows_while_its_newest_task_runs() {
         assertThat(failuresAt(4, task(0, 1, "failed"), task(1, 2, "failed"), task(2, 2, "running")))
-                .isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ true));
+                .isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ true, /* finished= */ false));
     }
 
     @Test
@@ -30,7 +30,7 @@ class TaskFailuresTest {
                 task(0, 2, "failed").put("Slot", 2),
                 task(2, 2, "running").put("Slot", 2));
 
-        assertThat(afterPowerCut).isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ false));
+        assertThat(afterPowerCut).isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ false, /* finished= */ false));
     }
 
     @Test
@@ -50,7 +50,7 @@ class TaskFailuresTest {
         ObjectNode running = task(7, 7, "running").put("NodeID", "bravo");
 
         assertThat(failuresAt(8, reportedOnReturn, crashed, running))
-                .isEqualTo(new TaskFailures(1, "exit at 7", /* repeated= */ false));
+                .isEqualTo(new TaskFailures(1, "exit at 7", /* repeated= */ false, /* finished= */ false));
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.skep.plans.resource.Observed;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.health.NodeStatus;
 import io.skep.swarm.health.ServiceStatus;
-import io.skep.swarm.health.SubnetUsage;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import java.time.Instant;

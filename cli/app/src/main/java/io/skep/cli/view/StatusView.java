@@ -21,7 +21,7 @@ import io.skep.plans.text.Wording;
 import io.skep.provision.engine.daemon.EngineOutputs;
 import io.skep.swarm.health.NodeStatus;
 import io.skep.swarm.health.ServiceStatus;
-import io.skep.swarm.health.SubnetUsage;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.rollout.ScheduledJob;

@@ -132,7 +132,7 @@ public enum ServiceCondition {
             detail += ", " + failures.count() + " failed (" + failures.lastError() + ")";
             steps.add(NextStep.skep("logs", service.name(), "-tail=50"));
         }
-        if (failures.count() > 1 && failures.lastError().equals(TaskFailures.CLEAN_EXIT)) {
+        if (failures.count() > 1 && failures.finished()) {
             steps.add(NextStep.manual("Swarm repeats it. If it should run once, give it the mode replicated-job."));
         }
         String timer = "job-" + service.name();

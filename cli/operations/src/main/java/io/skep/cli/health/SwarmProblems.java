@@ -10,7 +10,7 @@ import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.health.NodeStatus;
-import io.skep.swarm.health.SubnetUsage;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.health.SwarmStatus;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -15,8 +15,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** A task, as a manager reports it. A field that the document does not have is an empty string or zero. */
-public record SwarmTask(JsonNode json) {
+/**
+ * A task, as a manager reports it. A field that the document does not have is an empty string or zero.
+ *
+ * @param cause empty unless {@code TaskCauses} has found one
+ */
+public record SwarmTask(JsonNode json, Optional<TaskCause> cause) {
+
+    public SwarmTask(JsonNode json) {
+        this(json, Optional.empty());
+    }
 
     /** Returns all tasks of the swarm, including their history. */
     public static List<SwarmTask> list(EngineReader manager) throws RemoteException, InterruptedException {
@@ -94,6 +102,30 @@ public record SwarmTask(JsonNode json) {
     /** Returns the engine's error message. */
     public String error() {
         return json.path("Status").path("Err").asString("");
+    }
+
+    /** Returns the best explanation of the task's state that is known, or an empty string if it needs none. */
+    public String reason() {
+        return cause.map(TaskCause::describe)
+                .orElseGet(() -> isComplete() && hasEndedUnexpectedly()
+                        ? "exited with status 0, by itself or because it failed its health check"
+                        : error());
+    }
+
+    /**
+     * Returns whether the task failed, or completed although it must keep running. Swarm reports an unhealthy task as
+     * complete, with no error, if its program exits cleanly on SIGTERM.
+     */
+    public boolean hasEndedUnexpectedly() {
+        boolean mustKeepRunning = !desiredState().equals("complete")
+                && jobIteration().isEmpty()
+                && template().restartCondition().equals("any");
+        return state().equals("failed") || (mustKeepRunning && isComplete());
+    }
+
+    /** Returns whether the task is wanted, and the managers have not yet given it its addresses. */
+    public boolean awaitsAllocation() {
+        return state().equals("new") && !isUnwanted();
     }
 
     /** Returns whether the task is running and healthy, whatever its desired state. */

@@ -12,6 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record TaskTemplate(JsonNode json) {
     public static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
 
+    /** The health checks in a row that must fail, unless the check has a number of its own. */
+    static final int DEFAULT_RETRIES = 3;
+
     /** A mount. {@code fileSystem} is the option {@code type} of a volume's driver. */
     public record Mount(String type, String source, boolean readOnly, String driver, String fileSystem) {}
 
@@ -104,6 +107,16 @@ public record TaskTemplate(JsonNode json) {
 
     public long reservedNanoCpus() {
         return json.at("/Resources/Reservations/NanoCPUs").asLong(0);
+    }
+
+    /** Returns the limit in billionths of a CPU, or 0 if there is none. */
+    public long cpuLimit() {
+        return json.at("/Resources/Limits/NanoCPUs").asLong(0);
+    }
+
+    /** Returns the limit in bytes, or 0 if there is none. */
+    public long memoryLimit() {
+        return json.at("/Resources/Limits/MemoryBytes").asLong(0);
     }
 
     public long reservedMemory() {

@@ -2,6 +2,7 @@ package io.skep.swarm.service.rollout;
 
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -23,16 +24,11 @@ import java.util.stream.Collectors;
 
 /** Builds the exception for a failed rollout, including the output of the task that failed last. */
 public final class RolloutFailure {
-    private static final String CLEAN_EXIT = "exited with status 0, by itself or because it failed its health check";
-
     private RolloutFailure() {}
 
     /** Returns why a task was rejected or ended unexpectedly, or empty if it did neither. */
     public static Optional<String> taskError(SwarmTask task) {
-        if (!task.state().equals("rejected") && !endedUnexpectedly(task)) {
-            return Optional.empty();
-        }
-        return Optional.of(task.isComplete() ? CLEAN_EXIT : task.error());
+        return task.hasFailed() || task.hasEndedUnexpectedly() ? Optional.of(task.reason()) : Optional.empty();
     }
 
     static ConvergenceException of(ApplyContext context, String name, RolloutStatus.Failed status)
@@ -60,6 +56,7 @@ public final class RolloutFailure {
                 failure.advising(why.failure().nextStep());
                 return failure;
             }
+            reason += Managers.executeOnce(context, manager -> causes(context, manager, name));
             List<String> output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
             return new ConvergenceException(output.isEmpty() ? reason : reason + logsHint, status.outcome(), output);
         } catch (RemoteException failure) {
@@ -108,35 +105,36 @@ public final class RolloutFailure {
         return lastTask(
                         manager,
                         SwarmService.named(manager, name),
-                        task -> taskError(task).isPresent())
-                .flatMap(RolloutFailure::taskError);
+                        SwarmTask::hasFailed)
+                .map(SwarmTask::error);
+    }
+
+    /** Returns a sentence for each cause that the managers' errors leave out. */
+    private static String causes(ApplyContext context, EngineReader manager, String name)
+            throws RemoteException, InterruptedException {
+        Optional<SwarmService> service = SwarmService.named(manager, name);
+        List<SwarmTask> tasks = service.isEmpty() ? List.of() : candidates(manager, service.get());
+        return new TaskCauses()
+                .explain(context, manager, tasks).stream()
+                        .filter(task -> !task.reason().equals(task.error()))
+                        .map(task -> (task.hasEnded() ? ". A task has ended: " : ". A task cannot start: ") + task.reason())
+                        .distinct()
+                        .collect(Collectors.joining());
     }
 
     private static List<String> lastFailedTaskOutput(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
         Optional<SwarmService> service = SwarmService.named(manager, name);
-        Optional<SwarmTask> failed = lastTask(manager, service, RolloutFailure::endedUnexpectedly);
+        Optional<SwarmTask> failed = lastTask(manager, service, SwarmTask::hasEndedUnexpectedly);
         if (failed.isEmpty()) {
             return List.of();
         }
         List<String> lines =
                 TaskOutput.tail(manager, service.orElseThrow(), failed.get().id());
         List<String> output = new ArrayList<>();
-        if (failed.get().isComplete()) {
-            output.add("a task of " + name + " " + CLEAN_EXIT);
-        }
         output.add("the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
         lines.forEach(line -> output.add("| " + line));
         return output;
     }
 
-    /**
-     * Returns whether a task failed, or completed although it must keep running. The second case covers an unhealthy
-     * task: if its program exits cleanly on SIGTERM, Swarm reports it as complete, with no error.
-     */
-    private static boolean endedUnexpectedly(SwarmTask task) {
-        boolean mustKeepRunning = !task.desiredState().equals("complete")
-                && task.template().restartCondition().equals("any");
-        return task.state().equals("failed") || (mustKeepRunning && task.isComplete());
-    }
 }

@@ -1,5 +1,7 @@
 package io.skep.swarm.service.task;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
@@ -25,7 +27,7 @@ import java.util.regex.Pattern;
  * resumes through any reachable manager. It resumes shortly before the last line and skips the lines that were already
  * delivered. Each instance is used once.
  */
-public final class ServiceLogs {
+final class ServiceLogs {
 
     private static final Pattern INCOMPLETE = Pattern.compile("incomplete log stream.* reasons: (.*)");
     private static final Pattern NODE = Pattern.compile("node (\\S+)");
@@ -36,33 +38,21 @@ public final class ServiceLogs {
 
     private final ReadContext context;
     private final Pace clock;
+    private final String name;
     private final LogRequest request;
+
+    /** The known tasks by ID, which the streams of several services share. */
+    private final Map<String, TaskInfo> tasks;
+
+    private final Set<String> soughtTasks = new HashSet<>();
     private final LogListener listener;
     private final Map<String, Instant> lastDelivered = new HashMap<>();
     private Optional<Instant> newestTimestamp = Optional.empty();
     private int failedAttempts;
 
-    /**
-     * Selects the logs to read.
-     *
-     * @param tail the number of most recent lines per task, or {@code all}
-     * @param since the time to start at, or empty to start at the beginning
-     */
-    public record LogRequest(String service, boolean follow, String tail, Optional<Instant> since) {}
-
-    /** Receives log lines and notices. */
-    public interface LogListener {
-
-        /**
-         * Receives a line that a task printed at {@code timestamp}. {@code taskName} has the form {@code web.2@delta}.
-         */
-        void onLine(String taskName, Instant timestamp, boolean stderr, String text);
-
-        /** Receives a notice about the stream itself, such as a message from the engine or a lost connection. */
-        void onNotice(String text);
-    }
-
-    public ServiceLogs(ReadContext context, Pace clock, LogRequest request, LogListener listener) {
+    ServiceLogs(ReadContext context, Pace clock, String name, LogRequest request, Map<String, TaskInfo> tasks, LogListener listener) {
+        this.name = name;
+        this.tasks = tasks;
         this.context = context;
         this.clock = clock;
         this.request = request;
@@ -70,18 +60,12 @@ public final class ServiceLogs {
     }
 
     /** Streams the logs until they end. In follow mode they end only when the service is removed. */
-    public void stream() throws RemoteException, InterruptedException {
+    void stream() throws RemoteException, InterruptedException {
         boolean firstAttempt = true;
-        String name = request.service();
         while (true) {
             Map<String, Instant> alreadyDelivered = Map.copyOf(lastDelivered);
             try {
-                EngineReader manager = Managers.require(context)
-                        .orElseThrow(() -> new UserError("Cannot read service logs because the swarm does not exist."))
-                        .engine();
-                if (firstAttempt) {
-                    name = lookUp(manager);
-                }
+                EngineReader manager = requireManager(context);
                 Optional<SwarmService> service = SwarmService.find(manager, name);
                 if (service.isEmpty()) {
                     listener.onNotice("service " + name + " was removed");
@@ -111,19 +95,16 @@ public final class ServiceLogs {
         }
     }
 
-    /** Returns the service's name in the swarm. Like {@code docker service logs}, this also accepts an ID. */
-    private String lookUp(EngineReader manager) throws RemoteException, InterruptedException {
-        ServiceLookup lookup = ServiceLookup.read(manager);
-        String argument = request.service();
-        boolean isId = lookup.find(argument).isEmpty()
-                && lookup.services().stream().anyMatch(service -> service.id().startsWith(argument));
-        return isId ? argument : lookup.require(argument).name();
+    static EngineReader requireManager(ReadContext context) throws RemoteException, InterruptedException {
+        return Managers.require(context)
+                .orElseThrow(() -> new UserError("Cannot read service logs because the swarm does not exist."))
+                .engine();
     }
 
     private void recordInterruption(String reason) throws RemoteException {
         if (++failedAttempts > MAX_ATTEMPTS) {
             throw new RemoteException(
-                    "The log stream of " + request.service() + " was lost and could not be resumed after "
+                    "The log stream of " + name + " was lost and could not be resumed after "
                             + MAX_ATTEMPTS + " attempts: " + reason,
                     true);
         }
@@ -133,11 +114,10 @@ public final class ServiceLogs {
     private void streamFrom(EngineReader manager, SwarmService service, Map<String, Instant> alreadyDelivered)
             throws RemoteException, InterruptedException {
         boolean tty = service.template().hasTty();
-        Map<String, String> names = new HashMap<>();
-        LogParser parser = new LogParser(tty, line -> deliver(line, manager, names, alreadyDelivered));
+        LogParser parser = new LogParser(tty, line -> deliver(line, manager, alreadyDelivered));
         ApiPath path = LogParser.path(service)
                 .with("follow", request.follow() ? "1" : "0")
-                .with("tail", newestTimestamp.isPresent() ? "all" : request.tail());
+                .with("tail", newestTimestamp.isPresent() ? "all" : request.engineTail());
         Optional<Instant> since =
                 newestTimestamp.map(last -> last.minus(OVERLAP)).or(request::since);
         boolean complete = false;
@@ -158,7 +138,7 @@ public final class ServiceLogs {
     }
 
     private void deliver(
-            LogLine line, EngineReader manager, Map<String, String> names, Map<String, Instant> alreadyDelivered) {
+            LogLine line, EngineReader manager, Map<String, Instant> alreadyDelivered) {
         if (line.timestamp().isEmpty()) {
             if (!isAboutRemovedNodes(line.text(), manager)) {
                 listener.onNotice(explainMissingLines(line.text(), context));
@@ -175,8 +155,16 @@ public final class ServiceLogs {
             lastDelivered.put(streamKey, timestamp);
             newestTimestamp =
                     newestTimestamp.filter(last -> last.isAfter(timestamp)).or(() -> Optional.of(timestamp));
-            listener.onLine(
-                    nameOf(line.taskId(), names, manager), timestamp, line.channel() == Channel.ERR, line.text());
+            Optional<TaskInfo> task = findTask(line.taskId(), manager);
+            if (request.selects(task, timestamp)) {
+                listener.onLine(new LogEntry(
+                        line.taskId(),
+                        task.map(TaskInfo::name).orElse(line.taskId()),
+                        task.map(TaskInfo::hostName).orElse(""),
+                        timestamp,
+                        line.channel() == Channel.ERR,
+                        line.text()));
+            }
         }
     }
 
@@ -214,13 +202,11 @@ public final class ServiceLogs {
                 .orElse("node " + id);
     }
 
-    /** Returns a name such as {@code web.2@delta}, or the ID if the manager no longer knows the task. A new ID costs one query. */
-    private String nameOf(String id, Map<String, String> known, EngineReader manager) {
+    /** Returns empty if the manager no longer knows the task. A new ID costs one query. */
+    private Optional<TaskInfo> findTask(String id, EngineReader manager) {
         try {
-            if (!known.containsKey(id)) {
-                TaskListing.read(context, manager)
-                        .tasks()
-                        .forEach(task -> known.put(task.id(), task.name() + "@" + task.hostName()));
+            if (!tasks.containsKey(id) && soughtTasks.add(id)) {
+                TaskListing.read(context, manager).tasks().forEach(task -> tasks.put(task.id(), task));
             }
         } catch (RemoteException e) {
             // A line labeled with an ID is better than no line. The next unknown task triggers another query.
@@ -229,6 +215,6 @@ public final class ServiceLogs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return known.computeIfAbsent(id, unknown -> unknown);
+        return Optional.ofNullable(tasks.get(id));
     }
 }

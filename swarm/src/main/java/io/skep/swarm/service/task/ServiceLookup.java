@@ -43,6 +43,31 @@ public record ServiceLookup(List<SwarmService> services) {
         return byNameOrAddress(argument).or(() -> byComposeName(argument));
     }
 
+    /** Finds a service, or else the services of a stack, or else a service by the start of its ID. Fails with the candidates. */
+    public List<SwarmService> requireAll(String argument) {
+        Optional<SwarmService> service = find(argument);
+        if (service.isPresent()) {
+            return List.of(service.get());
+        }
+        List<SwarmService> stack = ofStack(argument);
+        List<SwarmService> byId = services.stream()
+                .filter(candidate -> candidate.id().startsWith(argument))
+                .toList();
+        return !stack.isEmpty() ? stack : byId.size() == 1 ? byId : List.of(require(argument));
+    }
+
+    /** Returns the services of the stack that has this name, with or without {@code stack.} before it. */
+    List<SwarmService> ofStack(String argument) {
+        return services.stream()
+                .filter(service -> !stackOf(service).isEmpty()
+                        && List.of(stackOf(service), "stack." + stackOf(service)).contains(argument))
+                .toList();
+    }
+
+    private static String stackOf(SwarmService service) {
+        return service.labels().path(OwnerLabels.STACK).asString("");
+    }
+
     Optional<SwarmService> byNameOrAddress(String argument) {
         return named(argument).or(() -> nameAt(argument).flatMap(this::named));
     }
@@ -63,8 +88,7 @@ public record ServiceLookup(List<SwarmService> services) {
 
     private Optional<SwarmService> byComposeName(String name) {
         List<SwarmService> matches = services.stream()
-                .filter(service -> service.name()
-                        .equals(service.labels().path(OwnerLabels.STACK).asString("") + "_" + name))
+                .filter(service -> service.name().equals(stackOf(service) + "_" + name))
                 .toList();
         if (matches.size() > 1) {
             throw new UserError("Several stacks have a service " + name + ". Name one of these: "

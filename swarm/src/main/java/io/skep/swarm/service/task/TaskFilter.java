@@ -22,7 +22,7 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
     }
 
     /**
-     * Parses command-line arguments. Each is a name or an address, such as {@code web}, {@code service.web} or {@code
+     * Parses command-line arguments. Each is the name or the address of a service, a stack or a host, such as {@code web}, {@code service.web} or {@code
      * host.worker["delta"]}.
      */
     public static TaskFilter parse(TaskListing listing, ReadContext context, Collection<String> args) {
@@ -37,8 +37,14 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
                     : listing.lookup().find(arg);
             if (service.isPresent()) {
                 services.add(service.get().name());
+            } else if (host.isPresent()) {
+                hosts.add(host.get());
             } else {
-                hosts.add(host.orElseThrow(() -> notFound(arg, listing.services(), knownHosts)));
+                List<SwarmService> stack = listing.lookup().ofStack(arg);
+                if (stack.isEmpty()) {
+                    throw notFound(arg, listing.services(), knownHosts);
+                }
+                stack.forEach(member -> services.add(member.name()));
             }
         }
         return new TaskFilter(services, hosts);

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param state the current state: {@code new pending ... running complete failed rejected shutdown}
  * @param desiredState the desired state
  * @param since the time it entered its current state, or empty if the swarm does not report it
- * @param error the engine's error message, or an empty string
+ * @param error why it has ended or cannot start, or an empty string
  * @param containerId the container ID, or an empty string if there is no container
  */
 public record TaskInfo(
@@ -63,8 +63,8 @@ public record TaskInfo(
         return isUnwanted() && !isRunning();
     }
 
-    /** Returns whether the task failed, was rejected or was orphaned. */
+    /** Returns whether the task failed, was rejected, was orphaned, or completed although it must keep running. */
     public boolean hasFailed() {
-        return FAILED_STATES.contains(state);
+        return FAILED_STATES.contains(state) || (state.equals("complete") && !error.isEmpty());
     }
 }

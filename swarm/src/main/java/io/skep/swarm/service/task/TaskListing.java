@@ -46,6 +46,18 @@ public record TaskListing(ServiceLookup lookup, List<TaskInfo> tasks) {
     /** Reads the tasks from the given manager. */
     public static TaskListing read(ReadContext context, EngineReader manager)
             throws RemoteException, InterruptedException {
+        return of(context, manager, SwarmTask.list(manager));
+    }
+
+    /** Like {@link #read(ReadContext, EngineReader)}, with the causes that the managers do not report. */
+    public static TaskListing read(ReadContext context, EngineReader manager, TaskCauses causes)
+            throws RemoteException, InterruptedException {
+        return of(context, manager, causes.explain(context, manager, SwarmTask.list(manager)));
+    }
+
+    /** Describes tasks that have been read from the given manager. */
+    public static TaskListing of(ReadContext context, EngineReader manager, List<SwarmTask> listed)
+            throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
         ServiceLookup lookup = ServiceLookup.read(manager);
         lookup.services().forEach(service -> services.put(service.id(), service.name()));
@@ -53,7 +65,7 @@ public record TaskListing(ServiceLookup lookup, List<TaskInfo> tasks) {
         manager.nodes().forEach(node -> nodes.put(node.id(), node.hostname()));
         Map<String, Address> nodesById = NodeOutputs.nodesById(context);
         List<TaskInfo> tasks = new ArrayList<>();
-        for (SwarmTask task : SwarmTask.list(manager)) {
+        for (SwarmTask task : listed) {
             tasks.add(toTaskInfo(task, services, nodes, nodesById));
         }
         tasks.sort(Comparator.comparing(TaskInfo::service)
@@ -75,7 +87,7 @@ public record TaskListing(ServiceLookup lookup, List<TaskInfo> tasks) {
                 task.state().isEmpty() ? "unknown" : task.state(),
                 task.desiredState(),
                 task.since(),
-                task.error(),
+                task.reason(),
                 task.template().image(),
                 task.containerId());
     }

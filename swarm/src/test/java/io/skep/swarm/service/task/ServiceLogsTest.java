@@ -3,6 +3,9 @@ package io.skep.swarm.service.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.HashMap;
+import java.util.Set;
+import java.util.OptionalInt;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -147,17 +150,20 @@ class ServiceLogsTest {
     void reports_a_missing_service() {
         swarm.removeByHand("services", service);
 
-        assertThatThrownBy(() -> read(true, "all", Optional.empty()))
+        assertThatThrownBy(() -> new MergedLogs(fleet.context, new ScriptedPace(), LogRequest.last(1), new RecordingListener()).stream(List.of("web")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("Service web does not exist");
     }
 
     private void read(boolean follow, String tail, Optional<Instant> since)
             throws RemoteException, InterruptedException {
+        OptionalInt lastLines = tail.equals("all") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(tail));
         new ServiceLogs(
                         fleet.context,
                         new ScriptedPace(),
-                        new ServiceLogs.LogRequest("web", follow, tail, since),
+                        "web",
+                        new LogRequest(follow, lastLines, since, Optional.empty(), Set.of()),
+                        new HashMap<>(),
                         new RecordingListener())
                 .stream();
     }
@@ -176,10 +182,10 @@ class ServiceLogsTest {
                         + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
     }
 
-    private final class RecordingListener implements ServiceLogs.LogListener {
+    private final class RecordingListener implements LogListener {
         @Override
-        public void onLine(String name, Instant at, boolean err, String text) {
-            lines.add(name + (err ? " ! " : " ") + text);
+        public void onLine(LogEntry line) {
+            lines.add(line.source() + (line.stderr() ? " ! " : " ") + line.text());
         }
 
         @Override

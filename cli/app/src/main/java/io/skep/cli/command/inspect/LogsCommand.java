@@ -1,5 +1,15 @@
 package io.skep.cli.command.inspect;
 
+import java.util.OptionalInt;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.service.task.LogEntry;
+import io.skep.swarm.service.task.LogListener;
+import io.skep.swarm.service.task.LogRequest;
+import io.skep.swarm.service.task.MergedLogs;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.report.LinePrinter;
 import io.skep.cli.session.CommandSession;
@@ -10,7 +20,6 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.service.task.ServiceLogs;
 import java.io.PrintWriter;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -23,26 +32,38 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints the logs of a service's tasks. Takes no lock and changes nothing. */
+/** Prints the logs of services, merged by time. Takes no lock and changes nothing. */
 @Command(
         name = "logs",
         description = {
-            "Show the logs of a service's tasks.",
+            "Show the logs of services or stacks, merged by time.",
             "Each line is prefixed with its task and host. A task's standard error goes to standard error."
         },
-        footer = "  skep logs web -follow -tail=20")
+        footer = {"  skep logs web -follow -tail=20", "  skep logs shop -since=2h -until=1h"})
 @UsesFlags({})
 public final class LogsCommand extends TopologyCommand {
-    @Parameters(paramLabel = "SERVICE", description = "Service name, Compose name or resource address.")
-    private String service = "";
+    private static final int TERMINAL_TAIL = 100;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "SERVICE|STACK",
+            description = "Service name, Compose name, resource address or stack name.")
+    private final List<String> services = new ArrayList<>();
+
+    @Option(names = "--host", paramLabel = "HOST", description = "Show only the tasks on this host. Repeatable.")
+    private final List<String> hosts = new ArrayList<>();
 
     @Option(
             names = {"-f", "--follow"},
             description = "Keep printing new lines, reconnecting if the connection is lost.")
     private boolean follow;
 
-    @Option(names = "--tail", paramLabel = "N", description = "Show only the last N lines of each task. Default: all.")
-    private @Nullable Integer tail;
+    @Option(
+            names = "--tail",
+            paramLabel = "N",
+            description = "Show only the last N lines of each task, or all. Default: " + TERMINAL_TAIL
+                    + " on a terminal without -since, and otherwise all.")
+    private @Nullable String tail;
 
     @Option(
             names = "--since",
@@ -50,43 +71,67 @@ public final class LogsCommand extends TopologyCommand {
             description = "Show only lines since a duration ago (10m, 1h30m, 2d) or a time (2026-01-31T12:00:00Z).")
     private @Nullable String since;
 
+    @Option(names = "--until", paramLabel = "TIME", description = "Show only lines up to a duration ago or a time.")
+    private @Nullable String until;
+
     @Option(names = "--timestamps", description = "Show the time of each line.")
     private boolean timestamps;
 
     @Override
     public Integer call() throws Exception {
-        if (tail != null && tail < 0) {
-            throw new UserError("Invalid value -tail=" + tail + ": the number of lines must not be negative.");
+        if (follow && until != null) {
+            throw new UserError("-follow waits for new lines, and -until leaves them out. Pass only one of the two.");
         }
         return SwarmQuery.show(options, this::printLogs);
     }
 
     private ExitCode printLogs(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
         Pace clock = session.skep().context().clock();
-        Optional<Instant> start = Optional.ofNullable(since).map(value -> parseSince(value, clock.now()));
-        String tailLimit = tail == null ? "all" : tail.toString();
-
-        ServiceLogs.LogRequest request = new ServiceLogs.LogRequest(service, follow, tailLimit, start);
-        new ServiceLogs(access.readContext(), clock, request, new LogOutput(printer(), out(), err(), timestamps))
-                .stream();
+        Optional<Instant> start = Optional.ofNullable(since).map(value -> parseTime("-since", value, clock.now()));
+        Optional<Instant> end = Optional.ofNullable(until).map(value -> parseTime("-until", value, clock.now()));
+        if (start.isPresent() && end.isPresent() && end.get().isBefore(start.get())) {
+            throw new UserError("-until=" + until + " is earlier than -since=" + since + ". Swap the two.");
+        }
+        boolean onTerminal = skep().context().terminal().apply(/* noColor */ true).interactiveOutput();
+        boolean limitedByDefault = onTerminal && tail == null && since == null;
+        LogRequest request = new LogRequest(
+                follow,
+                limitedByDefault ? OptionalInt.of(TERMINAL_TAIL) : parseTail(),
+                start,
+                end,
+                HostLookup.resolve(access.readContext(), hosts));
+        LogOutput output = new LogOutput(printer(), out(), err(), timestamps, new HashMap<>());
+        new MergedLogs(access.readContext(), clock, request, output).stream(services);
+        if (limitedByDefault && !follow && output.linesByTask().containsValue(TERMINAL_TAIL)) {
+            output.onNotice("these are the last " + TERMINAL_TAIL + " lines of each task. For more, pass -tail=all or -since");
+        }
         return ExitCode.SUCCESS;
     }
 
-    private record LogOutput(LinePrinter printer, PrintWriter out, PrintWriter err, boolean timestamps)
-            implements ServiceLogs.LogListener {
+    private OptionalInt parseTail() {
+        if (tail == null || tail.equals("all")) {
+            return OptionalInt.empty();
+        } else if (!tail.matches("\\d{1,9}")) {
+            throw new UserError("Invalid value -tail=" + tail + ": expected a number of lines that is not negative, or all.");
+        }
+        return OptionalInt.of(Integer.parseInt(tail));
+    }
+
+    private record LogOutput(
+            LinePrinter printer, PrintWriter out, PrintWriter err, boolean timestamps, Map<String, Integer> linesByTask)
+            implements LogListener {
         @Override
-        public void onLine(String name, Instant timestamp, boolean isStderr, String text) {
-            // The name has the form TASK@HOST. The host may be missing.
-            String[] parts = name.split("@", 2);
+        public void onLine(LogEntry line) {
+            linesByTask.merge(line.taskId(), 1, Integer::sum);
             printer.print(
-                    isStderr ? err : out,
-                    name + " | " + (timestamps ? timestamp + " " : "") + text,
+                    line.stderr() ? err : out,
+                    line.source() + " | " + (timestamps ? line.at() + " " : "") + line.text(),
                     LinePrinter.event("log")
-                            .with("task", parts[0])
-                            .with("host", parts.length > 1 ? parts[1] : "")
-                            .with("at", timestamp.toString())
-                            .with("stream", isStderr ? "stderr" : "stdout")
-                            .with("text", text));
+                            .with("task", line.task())
+                            .with("host", line.host())
+                            .with("at", line.at().toString())
+                            .with("stream", line.stderr() ? "stderr" : "stdout")
+                            .with("text", line.text()));
         }
 
         @Override
@@ -95,9 +140,9 @@ public final class LogsCommand extends TopologyCommand {
         }
     }
 
-    /** Parses {@code -since}: a timestamp, or a duration before now such as {@code 90s}, {@code 1h30m} or {@code 2d}. */
-    private static Instant parseSince(String value, Instant now) {
-        String invalid = "Invalid value -since=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
+    /** Parses a timestamp, or a duration before now such as {@code 90s}, {@code 1h30m} or {@code 2d}. */
+    private static Instant parseTime(String flag, String value, Instant now) {
+        String invalid = "Invalid value " + flag + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
                 + " or a timestamp, such as 2026-01-31T12:00:00Z.";
         try {
             if (value.contains("T")) {

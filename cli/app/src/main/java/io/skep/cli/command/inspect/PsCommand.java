@@ -1,5 +1,8 @@
 package io.skep.cli.command.inspect;
 
+import io.skep.swarm.service.task.TaskCauses;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
@@ -30,8 +33,8 @@ import picocli.CommandLine.Parameters;
 public final class PsCommand extends TopologyCommand {
     @Parameters(
             arity = "0..*",
-            paramLabel = "SERVICE|HOST",
-            description = "List only the tasks of these services or on these hosts.")
+            paramLabel = "SERVICE|STACK|HOST",
+            description = "List only the tasks of these services and stacks, or on these hosts.")
     private final List<String> filters = new ArrayList<>();
 
     @Option(names = "--all", description = "Include finished tasks from the swarm's task history.")
@@ -50,8 +53,10 @@ public final class PsCommand extends TopologyCommand {
     }
 
     private ExitCode listTasks(CommandSession session, HostAccess access) throws RemoteException, InterruptedException {
-        TaskListing listing = TaskListing.read(access.readContext())
-                .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
+        EngineReader manager = Managers.require(access.readContext())
+                .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."))
+                .engine();
+        TaskListing listing = TaskListing.read(access.readContext(), manager, new TaskCauses());
         TaskFilter filter = TaskFilter.parse(listing, access.readContext(), filters);
         List<TaskInfo> tasks = states.isEmpty()
                 ? filter.apply(all ? listing.tasks() : listing.currentTasks())

@@ -12,7 +12,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.store.LockHolder;
 import io.skep.plans.resource.Address;
 import io.skep.provision.problem.Problem;
-import io.skep.swarm.health.SubnetUsage;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.health.SwarmOverview;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.health.VolumeListing;

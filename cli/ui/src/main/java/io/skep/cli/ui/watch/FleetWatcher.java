@@ -1,5 +1,6 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
@@ -75,6 +76,7 @@ public final class FleetWatcher implements AutoCloseable {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Map<String, Poller<LogTail>> logs = new ConcurrentHashMap<>();
+    private final TaskCauses causes = new TaskCauses();
     private final Source session;
     private final Intervals intervals;
     private final Diagnosis diagnosis;
@@ -120,7 +122,7 @@ public final class FleetWatcher implements AutoCloseable {
             HostAccess access = HostAccess.of(operationContext(stored), stored.state());
             StoredSecrets.learn(
                     access, stored.state(), stored.loaded().topology().orElseThrow());
-            return SwarmOverview.read(access.readContext(), lastManager);
+            return SwarmOverview.read(access.readContext(), lastManager, causes);
         });
         // The expensive reads follow. They wait for the first read of the swarm. They also pause
         // during an apply, because a refresh would compete with the apply and report its work as

@@ -1,9 +1,12 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.swarm.service.task.LogEntry;
+import io.skep.swarm.service.task.LogListener;
+import io.skep.swarm.service.task.LogRequest;
+import io.skep.swarm.service.task.MergedLogs;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.service.task.ServiceLogs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +28,6 @@ public record LogTail(List<Line> lines, List<String> notices) {
 
     private static final int MAX_LINES = 1000;
     private static final int MIN_LINES_PER_TASK = 5;
-    private static final int MAX_LINES_PER_TASK = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** A line that a task printed. */
@@ -34,15 +36,11 @@ public record LogTail(List<Line> lines, List<String> notices) {
     /** Reads the lines. A manager waits forever for the logs of an unresponsive node, so this returns what arrives in time. */
     static LogTail read(ReadContext context, Pace clock, String service, long tasks)
             throws RemoteException, InterruptedException {
-        int tail = Math.clamp(MAX_LINES / Math.max(1, tasks), MIN_LINES_PER_TASK, MAX_LINES_PER_TASK);
+        int tail = (int) Math.max(MAX_LINES / Math.max(1, tasks), MIN_LINES_PER_TASK);
         Collector collector = new Collector();
-        ServiceLogs logs = new ServiceLogs(
-                context,
-                clock,
-                new ServiceLogs.LogRequest(service, false, Integer.toString(tail), Optional.empty()),
-                collector);
+        MergedLogs logs = new MergedLogs(context, clock, LogRequest.last(tail), collector);
         FutureTask<Boolean> stream = new FutureTask<>(() -> {
-            logs.stream();
+            logs.stream(List.of(service));
             return true;
         });
         Thread.startVirtualThread(stream);
@@ -59,13 +57,13 @@ public record LogTail(List<Line> lines, List<String> notices) {
         return collector.result();
     }
 
-    private static final class Collector implements ServiceLogs.LogListener {
+    private static final class Collector implements LogListener {
         private final List<Line> lines = new ArrayList<>();
         private final List<String> notices = new ArrayList<>();
 
         @Override
-        public synchronized void onLine(String taskName, Instant timestamp, boolean stderr, String text) {
-            lines.add(new Line(taskName, timestamp, stderr, text));
+        public synchronized void onLine(LogEntry entry) {
+            lines.add(new Line(entry.source(), entry.at(), entry.stderr(), entry.text()));
         }
 
         @Override
@@ -76,7 +74,6 @@ public record LogTail(List<Line> lines, List<String> notices) {
         synchronized LogTail result() {
             return new LogTail(
                     lines.stream()
-                            .sorted(Comparator.comparing(Line::at))
                             .skip(Math.max(0, lines.size() - MAX_LINES))
                             .toList(),
                     List.copyOf(notices));

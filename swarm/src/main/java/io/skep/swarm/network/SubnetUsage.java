@@ -1,9 +1,8 @@
-package io.skep.swarm.health;
+package io.skep.swarm.network;
 
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
-import io.skep.swarm.network.SwarmNetwork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ public record SubnetUsage(String network, String subnet, long used, long capacit
     }
 
     /** Computes how full each IPv4 subnet in the swarm is, from the addresses assigned to services and tasks. */
-    static List<SubnetUsage> count(List<SwarmNetwork> networks, List<SwarmService> services, List<SwarmTask> tasks) {
+    public static List<SubnetUsage> count(List<SwarmNetwork> networks, List<SwarmService> services, List<SwarmTask> tasks) {
         List<SubnetUsage> usages = new ArrayList<>();
         for (SwarmNetwork network : networks) {
             for (String subnet : network.isSwarmScoped() ? network.subnets() : List.<String>of()) {
