@@ -120,7 +120,7 @@ public final class SpecReader<T extends Record> {
     private record Component(String field, Conversion conversion, Value schemaDefault, Object otherwise) {
         Object read(Entries values, Reading outer) {
             Value value = values.get(field);
-            // This holds for most fields, and a plan reads each spec many times.
+            // This holds for most fields.
             if (value instanceof Value.Nothing || value.equals(schemaDefault)) {
                 return otherwise;
             }
@@ -128,6 +128,7 @@ public final class SpecReader<T extends Record> {
         }
     }
 
+    private final ReadSpecs<T> known = new ReadSpecs<>();
     private final Constructor<T> constructor;
     private final List<Component> components = new ArrayList<>();
 
@@ -161,6 +162,10 @@ public final class SpecReader<T extends Record> {
      * @throws UnknownFieldException if a field is unknown and its component does not allow that
      */
     public T read(Entries values) {
+        return known.get(values, this::readStrictly);
+    }
+
+    private T readStrictly(Entries values) {
         Reading reading = new Reading(/* field= */ "");
         Object[] arguments = arguments(values, reading);
         if (!reading.unknown().isEmpty()) {

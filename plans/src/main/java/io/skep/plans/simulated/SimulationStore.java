@@ -1,5 +1,7 @@
 package io.skep.plans.simulated;
 
+import java.util.SequencedMap;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +16,11 @@ public interface SimulationStore {
      */
     void put(String key, Supplier<String> text);
 
+    /** Stores several objects together, and removes those without a text. Calls the supplier only if it stores anything. */
+    default void putAll(Supplier<SequencedMap<String, Optional<String>>> changes) {
+        changes.get().forEach((key, text) -> text.ifPresentOrElse(line -> put(key, () -> line), () -> remove(key)));
+    }
+
     /** Removes an object. */
     void remove(String key);
 
@@ -21,6 +28,9 @@ public interface SimulationStore {
     SimulationStore NONE = new SimulationStore() {
         @Override
         public void put(String key, Supplier<String> text) {}
+
+        @Override
+        public void putAll(Supplier<SequencedMap<String, Optional<String>>> changes) {}
 
         @Override
         public void remove(String key) {}

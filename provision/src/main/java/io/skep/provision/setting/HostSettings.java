@@ -1,5 +1,6 @@
 package io.skep.provision.setting;
 
+import java.util.IdentityHashMap;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
@@ -102,7 +103,8 @@ public final class HostSettings {
 
     private Topology expand(List<Resource> settings) {
         settings.forEach(setting -> resources.remove(setting.address()));
-        settings.forEach(this::addInstances);
+        Map<Resource, List<Candidate>> selections = selectHosts(settings);
+        settings.forEach(setting -> addInstances(setting, selections.getOrDefault(setting, List.of())));
         resources.replaceAll(
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
@@ -110,12 +112,32 @@ public final class HostSettings {
         return topology.with(resources).with(directives(settings)).with(evaluation);
     }
 
-    private void addInstances(Resource setting) {
+    /** Returns the hosts of each setting, or none at all if that would make too many instances. */
+    private Map<Resource, List<Candidate>> selectHosts(List<Resource> settings) {
+        Map<Resource, List<Candidate>> selections = new IdentityHashMap<>();
+        long count = 0;
+        for (Resource setting : settings) {
+            List<Candidate> selected = ResticSettings.installsRestic(setting.address())
+                    ? ResticSettings.select(setting, hosts, topology.resources())
+                    : SettingControls.of(setting.spec()).hosts().map(hosts::matching).orElse(hosts.all());
+            selections.put(setting, selected);
+            count += selected.size();
+            if (count > Topology.MAX_INSTANCES) {
+                diagnostics.add(Diagnostic.error(
+                                "Too many instances",
+                                "With " + setting.address() + " (" + setting.location() + "), the topology has more than "
+                                        + Topology.MAX_INSTANCES
+                                        + " instances of host settings. A setting has an instance for each of its hosts.")
+                        .withHint("Give the settings fewer hosts, or split the topology."));
+                return Map.of();
+            }
+        }
+        return selections;
+    }
+
+    private void addInstances(Resource setting, List<Candidate> selected) {
         Address block = setting.address();
         SettingControls spec = SettingControls.of(setting.spec());
-        List<Candidate> selected = ResticSettings.installsRestic(block)
-                ? ResticSettings.select(setting, hosts, topology.resources())
-                : spec.hosts().map(hosts::matching).orElse(hosts.all());
         spec.hosts().orElse(List.of()).forEach(selector -> warnIfUnmatched(setting, selector));
         awaitLabels(setting, hosts.awaited(spec.hosts().orElse(List.of())));
         NavigableMap<Address, Address> byHost = new TreeMap<>();

@@ -1,5 +1,14 @@
 package io.skep.provision.simulated;
 
+import tools.jackson.databind.JsonNode;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
 import io.skep.plans.image.ImageArchive;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -30,9 +39,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SimulatedComputer {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String FILE = "/file/";
+    private static final String DETACHED = "/detached/";
 
     private final TreeMap<String, String> files = new TreeMap<>();
     private final TreeMap<String, CommandResult> detached = new TreeMap<>();
+    private final Map<String, String> storedFiles = new HashMap<>();
+    private final Map<String, CommandResult> storedDetached = new HashMap<>();
+    private String storedEngine = "";
     private final String facts;
     private final SimulatedEngine engine;
     private boolean diskFull;
@@ -184,29 +198,79 @@ public final class SimulatedComputer {
         writeFile(path, lines.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Serializes the host's state to one line of JSON. */
-    public synchronized String toJson() {
-        ObjectNode document = JSON.createObjectNode();
-        files.forEach(document.putObject("files")::put);
-        ObjectNode detachedNode = document.putObject("detached");
-        detached.forEach((id, output) ->
-                detachedNode.putObject(id).put("exit", output.exitCode()).put("out", output.stdout()));
-        document.set("engine", engine.toJson());
-        return JSON.writeValueAsString(document);
+    /**
+     * Returns the parts of the host that have changed since the last call, by their keys. A part that is gone has no text.
+     * Each file is a part, so that a command does not store the whole host again.
+     *
+     * @param key the host's own key, with which those of its parts begin
+     */
+    public synchronized SequencedMap<String, Optional<String>> takeChanges(String key) {
+        SequencedMap<String, Optional<String>> changes = new LinkedHashMap<>();
+        takeChanges(key + FILE, files, storedFiles, changes);
+        takeChanges(key + DETACHED, detached, storedDetached, changes);
+        String text = JSON.writeValueAsString(JSON.createObjectNode().set("engine", engine.toJson()));
+        if (!text.equals(storedEngine)) {
+            storedEngine = text;
+            changes.put(key, Optional.of(text));
+        }
+        return changes;
     }
 
-    /** Restores the state that {@link #toJson} serialized. */
-    public synchronized void restore(String text) {
-        ObjectNode document = (ObjectNode) JSON.readTree(text);
+    /** Returns the changes that remove all parts of a host that is gone. */
+    public synchronized SequencedMap<String, Optional<String>> takeRemoval(String key) {
+        SequencedMap<String, Optional<String>> changes = new LinkedHashMap<>();
+        takeChanges(key + FILE, Map.of(), storedFiles, changes);
+        takeChanges(key + DETACHED, Map.of(), storedDetached, changes);
+        changes.put(key, Optional.empty());
+        return changes;
+    }
+
+    private static <T> void takeChanges(
+            String prefix, Map<String, T> parts, Map<String, T> stored, Map<String, Optional<String>> changes) {
+        Function<String, String> keyOf = name -> prefix + URLEncoder.encode(name, StandardCharsets.UTF_8);
+        parts.forEach((name, part) -> {
+            if (!part.equals(stored.put(name, part))) {
+                changes.put(keyOf.apply(name), Optional.of(JSON.writeValueAsString(toJson(part))));
+            }
+        });
+        if (stored.size() > parts.size()) {
+            stored.keySet().stream()
+                    .filter(name -> !parts.containsKey(name))
+                    .forEach(name -> changes.put(keyOf.apply(name), Optional.empty()));
+            stored.keySet().retainAll(parts.keySet());
+        }
+    }
+
+    private static Object toJson(Object part) {
+        return part instanceof CommandResult result
+                ? JSON.createObjectNode().put("exit", result.exitCode()).put("out", result.stdout())
+                : part;
+    }
+
+    /** Restores the host from all parts that {@link #takeChanges(String)} has returned for this key. */
+    public synchronized void restore(String key, SortedMap<String, String> entries) {
+        partsOf(key + FILE, entries).forEach((path, content) -> storedFiles.put(path, content.asString()));
+        partsOf(key + DETACHED, entries).forEach((id, result) -> storedDetached.put(id, toResult(result)));
+        ObjectNode document = (ObjectNode) JSON.readTree(Objects.requireNonNull(entries.get(key)));
+        // Parts that the host's own entry has are stored apart with the next change.
         files.putAll(SimulatedEngine.readStringMap(document, "files"));
-        document.path("detached")
-                .properties()
-                .forEach(property -> detached.put(
-                        property.getKey(),
-                        new CommandResult(
-                                property.getValue().path("exit").asInt(0),
-                                property.getValue().path("out").asString(""),
-                                "")));
+        document.path("detached").forEachEntry((id, result) -> detached.put(id, toResult(result)));
+        files.putAll(storedFiles);
+        detached.putAll(storedDetached);
         engine.restore((ObjectNode) document.path("engine"));
+    }
+
+    private static Map<String, JsonNode> partsOf(String prefix, SortedMap<String, String> entries) {
+        Map<String, JsonNode> parts = new HashMap<>();
+        entries.subMap(prefix, prefix + Character.MAX_VALUE)
+                .forEach((key, text) -> parts.put(
+                        URLDecoder.decode(key.substring(prefix.length()), StandardCharsets.UTF_8),
+                        JSON.readTree(text)));
+        return parts;
+    }
+
+    private static CommandResult toResult(JsonNode result) {
+        return new CommandResult(
+                result.path("exit").asInt(0), result.path("out").asString(""), "");
     }
 }

@@ -20,15 +20,12 @@ final class BackupGrace {
     private BackupGrace() {}
 
     /** Adds the longest grace period to the volume's backup, if the backup would otherwise cut it short. */
-    static void add(SortedMap<Address, Resource> resources, Resource volume, List<Resource> services) {
+    static void add(SortedMap<Address, Resource> resources, Resource volume, List<Resource> users) {
         Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
         if (backup == null || !BackupSpec.of(backup.spec()).stop()) {
             return;
         }
-        String name = LocalVolumeSpec.of(volume.spec()).name();
-        services.stream()
-                .filter(service -> LocalVolumeSpec.mountedBy(ServiceSpec.of(service.spec()))
-                        .contains(name))
+        users.stream()
                 .filter(service -> graceOf(service).compareTo(BackupSpec.LEAST_GRACE) > 0)
                 .max(Comparator.comparing(BackupGrace::graceOf))
                 .map(service -> backup.spec()

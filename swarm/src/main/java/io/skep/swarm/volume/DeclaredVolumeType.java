@@ -236,7 +236,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         } else if (!place.isInterruptible()) {
             return Stream.of(place.labelling(context, implied.get().name()));
         }
-        Stream<Step> installs = new VolumeRoutes(context)
+        Stream<Step> installs = VolumeRoutes.of(context)
                 .groupOf(step.address()).legs().stream()
                         .filter(leg -> leg.moves() && leg.to().equals(place.host()))
                         .flatMap(leg -> Stream.concat(leg.from().stream(), Stream.of(leg.to())))
@@ -250,7 +250,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
      * now.
      */
     private static List<Step> placementSteps(Address volume, PlanContext context) {
-        VolumeRoutes routes = new VolumeRoutes(context);
+        VolumeRoutes routes = VolumeRoutes.of(context);
         if (isRestored(context, volume)) {
             return afterFence(restoreStep(volume, routes, context), context);
         }

@@ -1,5 +1,7 @@
 package io.skep.swarm.volume;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
@@ -47,6 +49,31 @@ public final class DeclaredVolumes {
     private final Diagnostics diagnostics;
     private final SortedMap<String, Resource> byName = new TreeMap<>();
 
+    /**
+     * @param byVolume the services that mount each name
+     * @param names the names of all local volumes that services mount
+     * @param allKnown whether every mount's source is known at plan time
+     */
+    private record Mounts(Map<String, List<Resource>> byVolume, SortedSet<String> names, boolean allKnown) {
+        static Mounts of(List<Resource> services) {
+            Map<String, List<Resource>> byVolume = new HashMap<>();
+            SortedSet<String> names = new TreeSet<>();
+            boolean allKnown = true;
+            for (Resource service : services) {
+                ServiceSpec fields = ServiceSpec.of(service.spec());
+                Set.copyOf(LocalVolumeSpec.mountedBy(fields))
+                        .forEach(name -> byVolume.computeIfAbsent(name, _ -> new ArrayList<>()).add(service));
+                names.addAll(LocalVolumes.of(fields).names());
+                allKnown &= LocalVolumeSpec.unknownSources(fields).isEmpty();
+            }
+            return new Mounts(byVolume, names, allKnown);
+        }
+
+        List<Resource> usersOf(Resource volume) {
+            return byVolume.getOrDefault(LocalVolumeSpec.of(volume.spec()).name(), List.of());
+        }
+    }
+
     private DeclaredVolumes(SortedMap<Address, Resource> resources, Diagnostics diagnostics) {
         this.resources = new TreeMap<>(resources);
         this.diagnostics = diagnostics;
@@ -89,8 +116,9 @@ public final class DeclaredVolumes {
             }
         }
         services().forEach(this::constrain);
-        volumes.forEach(this::checkBackupUsers);
-        volumes.forEach(volume -> BackupGrace.add(resources, volume, services()));
+        Mounts mounts = Mounts.of(services());
+        volumes.forEach(volume -> checkBackupUsers(volume, mounts));
+        volumes.forEach(volume -> BackupGrace.add(resources, volume, mounts.usersOf(volume)));
         VolumePrograms.add(resources, volumes, directives);
         return resources;
     }
@@ -118,29 +146,21 @@ public final class DeclaredVolumes {
      * Warns if no service mounts a volume that has backups, or if it is unclear where the backup's
      * command runs.
      */
-    private void checkBackupUsers(Resource volume) {
+    private void checkBackupUsers(Resource volume, Mounts mounts) {
         Resource backup = resources.get(volume.address().as(Kinds.BACKUP));
         if (backup == null) {
             return;
         }
-        String name = LocalVolumeSpec.of(volume.spec()).name();
         String subject = backup.address() + " (" + backup.location() + ")";
         List<String> users = new ArrayList<>();
         List<Address> concerned = new ArrayList<>(List.of(volume.address(), backup.address()));
-        SortedSet<String> undeclared = new TreeSet<>();
-        boolean allKnown = true;
-        for (Resource service : services()) {
-            ServiceSpec fields = ServiceSpec.of(service.spec());
-            if (LocalVolumeSpec.mountedBy(fields).contains(name)) {
-                users.add(ObjectNames.dockerName(service.address()));
-                concerned.add(service.address());
-            }
-            undeclared.addAll(LocalVolumes.of(fields).names());
-            allKnown &= LocalVolumeSpec.unknownSources(fields).isEmpty();
+        for (Resource service : mounts.usersOf(volume)) {
+            users.add(ObjectNames.dockerName(service.address()));
+            concerned.add(service.address());
         }
         BackupSpec spec = BackupSpec.of(backup.spec());
-        if (users.isEmpty() && allKnown) {
-            diagnostics.add(unusedVolume(volume, backup, undeclared));
+        if (users.isEmpty() && mounts.allKnown()) {
+            diagnostics.add(unusedVolume(volume, backup, mounts.names()));
         }
         if (spec.service().isEmpty() && !spec.command().isEmpty() && users.size() > 1) {
             diagnostics.add(VolumeWarnings.BACKUP_SERVICE_NOT_SET
@@ -151,7 +171,7 @@ public final class DeclaredVolumes {
                     .withHint("Set service in the backup block to the one that can run the command.")
                     .with(BACKUP_COMMAND));
         }
-        if (allKnown) {
+        if (mounts.allKnown()) {
             spec.service()
                     .filter(service -> !users.contains(service))
                     .ifPresent(service -> diagnostics.add(VolumeWarnings.BACKUP_SERVICE_UNKNOWN

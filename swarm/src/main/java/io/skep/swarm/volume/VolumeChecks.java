@@ -55,7 +55,7 @@ public final class VolumeChecks implements PlanCheck {
                         .ifPresent(found::add);
             }
         }
-        VolumeRoutes routes = new VolumeRoutes(context);
+        VolumeRoutes routes = VolumeRoutes.of(context);
         routes.groups().forEach(group -> checkRoute(context, routes, group, found));
         found.addAll(VolumeServices.check(context, routes, desired));
         return found;

@@ -47,7 +47,7 @@ public record VolumeImpact(
         if (desired.isEmpty()) {
             return Entries.NONE;
         }
-        VolumeRoutes routes = new VolumeRoutes(context);
+        VolumeRoutes routes = VolumeRoutes.of(context);
         VolumeSurvey survey = VolumeSurvey.of(context);
         List<Value> impacts = new ArrayList<>();
         desired.forEach((volume, spec) -> {

@@ -1,5 +1,6 @@
 package io.skep.swarm.volume;
 
+import java.util.HashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
@@ -45,6 +46,10 @@ final class VolumeRoutes {
     private final PlanContext context;
     private final VolumeSurvey survey;
     private final SortedMap<Address, LocalVolumeSpec> desired;
+    private final Map<String, Map<Address, LocalVolumeSpec>> volumesByName = new HashMap<>();
+
+    /** The services that mount each name before the plan. */
+    private final Map<String, List<Address>> usersByName = new HashMap<>();
     /** The hosts that the plan replaces or removes, in the order of their turns. */
     private final List<Address> leaving;
 
@@ -68,10 +73,21 @@ final class VolumeRoutes {
      */
     record Group(SortedMap<Address, LocalVolumeSpec> volumes, SortedSet<Address> services, List<Leg> legs) {}
 
-    VolumeRoutes(PlanContext context) {
+    private record OfPlan(VolumeRoutes routes) {}
+
+    static VolumeRoutes of(PlanContext context) {
+        return context.once(OfPlan.class, () -> new OfPlan(new VolumeRoutes(context))).routes();
+    }
+
+    private VolumeRoutes(PlanContext context) {
         this.context = context;
         this.survey = VolumeSurvey.of(context);
         this.desired = LocalVolumeSpec.desired(context);
+        desired.forEach((volume, spec) -> volumesByName.computeIfAbsent(spec.name(), _ -> new TreeMap<>()).put(volume, spec));
+        for (Address service : context.addresses(Kinds.SERVICE)) {
+            LocalVolumeSpec.mountedBy(running(context, service))
+                    .forEach(name -> usersByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(service));
+        }
         List<String> canaries = SwarmSpec.desired(context).upgrade().canary();
         // The order in which the disruption rules take hosts out of service. False sorts first, so hosts that keep a
         // node come before those that lose it, then canaries before other hosts, then workers before managers.
@@ -157,20 +173,14 @@ final class VolumeRoutes {
         // growing.
         for (int size = 0; size < volumes.size(); ) {
             size = volumes.size();
-            for (Address service : context.addresses(Kinds.SERVICE)) {
-                List<String> mounted = LocalVolumeSpec.mountedBy(running(context, service));
-                if (volumes.values().stream().anyMatch(member -> mounted.contains(member.name()))) {
-                    services.add(service);
-                    desired.forEach((other, candidate) -> {
-                        if (mounted.contains(candidate.name())
-                                && candidate.hostAddress().equals(spec.hostAddress())
-                                && isKept(volume)
-                                && isKept(other)) {
-                            volumes.put(other, candidate);
-                        }
-                    });
-                }
-            }
+            volumes.values().forEach(member -> services.addAll(usersByName.getOrDefault(member.name(), List.of())));
+            services.stream()
+                    .flatMap(service -> LocalVolumeSpec.mountedBy(running(context, service)).stream())
+                    .flatMap(name -> volumesByName.getOrDefault(name, Map.of()).entrySet().stream())
+                    .filter(other -> other.getValue().hostAddress().equals(spec.hostAddress())
+                            && isKept(volume)
+                            && isKept(other.getKey()))
+                    .forEach(other -> volumes.put(other.getKey(), other.getValue()));
         }
         Group group = new Group(volumes, services, List.of());
         Address host = spec.hostAddress();

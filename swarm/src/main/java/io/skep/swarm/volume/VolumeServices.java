@@ -1,5 +1,8 @@
 package io.skep.swarm.volume;
 
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.HashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -32,11 +35,21 @@ final class VolumeServices {
     static List<Diagnostic> check(
             PlanContext context, VolumeRoutes routes, SortedMap<Address, LocalVolumeSpec> desired) {
         List<Diagnostic> found = new ArrayList<>();
+        Map<String, SortedMap<Address, LocalVolumeSpec>> byName = new HashMap<>();
+        desired.forEach((volume, spec) -> Stream.concat(Stream.of(spec), LocalVolumeSpec.before(context, volume).stream())
+                .forEach(named -> byName.computeIfAbsent(named.name(), _ -> new TreeMap<>()).put(volume, spec)));
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
-            checkService(context, address, desired, found);
             ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
-            checkTogether(context, address, service, desired).ifPresent(found::add);
-            desired.forEach((volume, spec) -> {
+            SortedMap<Address, LocalVolumeSpec> used = new TreeMap<>();
+            Stream.of(service, VolumeRoutes.running(context, address))
+                    .flatMap(version -> LocalVolumeSpec.mountedBy(version).stream())
+                    .flatMap(name -> Stream.ofNullable(byName.get(name)))
+                    .forEach(used::putAll);
+            if (!desired.isEmpty()) {
+                checkService(context, address, used, found);
+            }
+            checkTogether(context, address, service, used).ifPresent(found::add);
+            used.forEach((volume, spec) -> {
                 checkStrayTasks(context, address, volume, spec).ifPresent(found::add);
                 if (!LocalVolumeSpec.mountedBy(service).contains(spec.name())
                         || context.change(volume) instanceof Change.NoOp) {
@@ -61,8 +74,7 @@ final class VolumeServices {
             PlanContext context, Address address, SortedMap<Address, LocalVolumeSpec> desired, List<Diagnostic> found) {
         ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
         List<String> mounted = LocalVolumeSpec.mountedBy(service);
-        if (!desired.isEmpty()
-                && context.change(address) instanceof Change.Update
+        if (context.change(address) instanceof Change.Update
                 && context.lifecycle(address).ignores("constraints")
                 && !LocalVolumeSpec.unknownSources(service).isEmpty()) {
             found.add(VolumeWarnings.CONSTRAINT_IGNORED

@@ -69,9 +69,12 @@ public final class VolumeWriters implements PlanCheck {
     /** Independent files may well be in several volumes, so only a plan that changes the service or a backup says so. */
     private static Optional<Diagnostic> warnOfSeparateBackups(
             PlanContext context, Address address, ServiceSpec service) {
+        List<String> written = written(service);
+        if (written.size() < 2) {
+            return Optional.empty();
+        }
         List<Address> backups = context.desiredAddresses(Kinds.BACKUP).stream()
-                .filter(backup ->
-                        written(service).contains(specOf(context, backup).volume()))
+                .filter(backup -> written.contains(specOf(context, backup).volume()))
                 .toList();
         boolean isUnchanged = Stream.concat(Stream.of(address), backups.stream())
                 .allMatch(each -> context.change(each) instanceof Change.NoOp);

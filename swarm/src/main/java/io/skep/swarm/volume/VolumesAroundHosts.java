@@ -40,7 +40,7 @@ public final class VolumesAroundHosts implements OrderRule {
 
         @Override
         public List<Diagnostic> require(RequiredOrder order, PlanContext context) {
-            VolumeRoutes routes = new VolumeRoutes(context);
+            VolumeRoutes routes = VolumeRoutes.of(context);
             List<Diagnostic> errors = new ArrayList<>();
             for (Address volume : changedVolumes(order::steps, context)) {
                 boolean ordered = true;
@@ -73,7 +73,7 @@ public final class VolumesAroundHosts implements OrderRule {
 
     @Override
     public List<Diagnostic> apply(StepGraph graph, PlanContext context) {
-        VolumeRoutes routes = new VolumeRoutes(context);
+        VolumeRoutes routes = VolumeRoutes.of(context);
         for (Address volume : changedVolumes(graph::steps, context)) {
             edgesOfMove(graph::steps, context, routes, volume).stream()
                     .filter(edge -> !edge.needed())

@@ -82,12 +82,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         this.links = new SimulatedLinks(machines);
         machines.onPowerChange(this::onPowerChange);
         for (SimulatedMachine machine : machines.all()) {
-            Optional.ofNullable(storedEntries.get(COMPUTER_KEY_PREFIX + machine.number()))
-                    .ifPresent(text -> {
-                        SimulatedHost host = host(machine);
-                        host.computer().restore(text);
-                        host.updateHeartbeat();
-                    });
+            if (storedEntries.containsKey(COMPUTER_KEY_PREFIX + machine.number())) {
+                SimulatedHost host = host(machine);
+                host.computer().restore(COMPUTER_KEY_PREFIX + machine.number(), storedEntries);
+                host.updateHeartbeat();
+            }
         }
     }
 
@@ -359,8 +358,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     private synchronized void onMachineDestroyed(SimulatedMachine machine) {
         SimulatedHost host = hosts.remove(machine.number());
         unreachableHosts.remove(machine.number());
-        store.remove(COMPUTER_KEY_PREFIX + machine.number());
         if (host != null) {
+            store.putAll(() -> host.computer().takeRemoval(COMPUTER_KEY_PREFIX + machine.number()));
             host.engine().tasks().noteKilled();
             host.engine().silence();
             swarms.forget(host.engine());
@@ -418,7 +417,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Persists a host after a change. */
     void persist(SimulatedHost host) {
-        store.put(COMPUTER_KEY_PREFIX + host.machine().number(), host.computer()::toJson);
+        store.putAll(() -> host.computer().takeChanges(COMPUTER_KEY_PREFIX + host.machine().number()));
     }
 
     @Override

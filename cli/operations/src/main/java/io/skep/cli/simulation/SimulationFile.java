@@ -1,5 +1,7 @@
 package io.skep.cli.simulation;
 
+import java.util.SequencedMap;
+import java.util.Optional;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.simulated.SimulationStore;
 import java.io.FileOutputStream;
@@ -23,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulationFile implements SimulationStore, AutoCloseable {
 
-    private static final int COMPACTION_SLACK_LINES = 1000;
+    private static final int COMPACTION_SLACK = 1 << 20;
 
     private final Path file;
     private final TreeMap<String, String> entries = new TreeMap<>();
-    private int lineCount;
+    private final boolean needsCompaction;
     private @Nullable FileOutputStream stream;
 
     /**
@@ -39,13 +41,16 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
         int end = text.lastIndexOf('\n') + 1;
         text.substring(0, end).lines().forEach(line -> {
             int tab = line.indexOf('\t');
-            lineCount++;
             if (tab < 0) {
                 entries.remove(line);
             } else {
                 entries.put(line.substring(0, tab), line.substring(tab + 1));
             }
         });
+        long current = entries.entrySet().stream()
+                .mapToLong(entry -> entry.getKey().length() + entry.getValue().length())
+                .sum();
+        needsCompaction = text.length() > 2 * current + COMPACTION_SLACK;
     }
 
     /** Returns the entries as they were when the file was opened. */
@@ -56,6 +61,19 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
     @Override
     public synchronized void put(String key, Supplier<String> text) {
         append(key + "\t" + text.get() + "\n");
+    }
+
+    /** One write holds all lines, so that a kill does not fall between them. */
+    @Override
+    public synchronized void putAll(Supplier<SequencedMap<String, Optional<String>>> changes) {
+        StringBuilder lines = new StringBuilder();
+        changes.get()
+                .forEach((key, text) -> lines.append(key)
+                        .append(text.map(line -> "\t" + line).orElse(""))
+                        .append('\n'));
+        if (!lines.isEmpty()) {
+            append(lines.toString());
+        }
     }
 
     @Override
@@ -82,8 +100,7 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
      */
     private FileOutputStream openForAppend() throws IOException {
         Files.createDirectories(file.getParent());
-        boolean lastLineIncomplete = Files.exists(file) && !read().endsWith("\n");
-        if (lastLineIncomplete || lineCount > 2 * entries.size() + COMPACTION_SLACK_LINES) {
+        if (needsCompaction || endsInsideLine()) {
             Path compactedFile = file.resolveSibling(file.getFileName() + ".new");
             StringBuilder text = new StringBuilder();
             entries.forEach(
@@ -92,6 +109,10 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
             AtomicFile.moveIntoPlace(compactedFile, file);
         }
         return new FileOutputStream(file.toFile(), true);
+    }
+
+    private boolean endsInsideLine() {
+        return Files.exists(file) && !read().endsWith("\n");
     }
 
     private String read() {

@@ -34,6 +34,9 @@ public record Topology(
         Directives directives,
         EvaluationStatus evaluation) {
 
+    /** The limit for all blocks and modules together, because the instances of a module and of its blocks multiply. */
+    public static final int MAX_INSTANCES = 50_000;
+
     /** Creates a fully evaluated topology, which the planner never needs to evaluate again. */
     public Topology(
             String name,

@@ -18,10 +18,9 @@ import tools.jackson.databind.ValueDeserializer;
 
 /**
  * Deserializes the JSON that {@link ValueJsonWriter} writes. Rejects any other JSON with a message that says what was
- * expected.
+ * expected. Jackson limits the depth, to the same number of levels as in writing.
  */
 final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
-    private static final int MAX_DEPTH = 200;
 
     private final Class<V> type;
 
@@ -54,11 +53,6 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
      * @throws IllegalArgumentException if the tree does not represent a value
      */
     static Value read(JsonNode node) {
-        return read(node, MAX_DEPTH);
-    }
-
-    private static Value read(JsonNode node, int remainingDepth) {
-        require(remainingDepth > 0, "a value is nested deeper than " + MAX_DEPTH + " levels");
         if (node.isString()) {
             return new Value.Text(node.stringValue());
         } else if (node.isNumber()) {
@@ -69,7 +63,7 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
             return Value.NOTHING;
         } else if (node.isArray()) {
             List<Value> items = new ArrayList<>();
-            node.forEach(item -> items.add(read(item, remainingDepth - 1)));
+            node.forEach(item -> items.add(read(item)));
             return new Value.Items(items);
         }
         require(node.isObject(), "a value cannot be written as " + node.getNodeType());
@@ -77,18 +71,18 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
         JsonNode inner = node.path(onlyKey);
         return switch (onlyKey) {
             case "$set" -> readSet(inner);
-            case "$later" -> readDeferred(inner, remainingDepth);
-            case "$secret" -> new Masked(readString(inner, "digest"), readSource(inner, 3, remainingDepth));
-            default -> readEntries(node, remainingDepth);
+            case "$later" -> readDeferred(inner);
+            case "$secret" -> new Masked(readString(inner, "digest"), readSource(inner, 3));
+            default -> readEntries(node);
         };
     }
 
-    private static Entries readEntries(JsonNode node, int remainingDepth) {
+    private static Entries readEntries(JsonNode node) {
         require(node.isObject(), "expected a map");
         TreeMap<String, Value> entries = new TreeMap<>();
         node.forEachEntry((key, inner) -> {
             require(!key.startsWith("$") || key.startsWith("$$"), "unknown value type: " + key);
-            entries.put(key.startsWith("$") ? key.substring(1) : key, read(inner, remainingDepth - 1));
+            entries.put(key.startsWith("$") ? key.substring(1) : key, read(inner));
         });
         return new Entries(entries);
     }
@@ -103,7 +97,7 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
         return new Unique(texts);
     }
 
-    private static Later readDeferred(JsonNode node, int remainingDepth) {
+    private static Later readDeferred(JsonNode node) {
         JsonNode list = node.path("origins");
         require(list.isArray(), "$later has no origins");
         TreeSet<Origin> origins = new TreeSet<>();
@@ -113,12 +107,12 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
                     "$later has an invalid origin");
             origins.add(new Origin(pair.path(0).stringValue(), pair.path(1).stringValue()));
         }
-        return new Later(readSource(node, 3, remainingDepth), origins);
+        return new Later(readSource(node, 3), origins);
     }
 
-    private static Source readSource(JsonNode node, int expectedKeyCount, int remainingDepth) {
+    private static Source readSource(JsonNode node, int expectedKeyCount) {
         require(node.size() == expectedKeyCount, "$later or $secret has missing or unexpected keys");
-        return new Source(readString(node, "expression"), readEntries(node.path("captured"), remainingDepth - 1));
+        return new Source(readString(node, "expression"), readEntries(node.path("captured")));
     }
 
     private static String readString(JsonNode node, String key) {

@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.deferral.SilentHosts;
 import io.skep.plans.core.diff.IgnoreChanges;
@@ -60,6 +61,7 @@ public final class DefaultPlanContext implements PlanContext {
     private final boolean readsTerraformFiles;
     private final PriorDependencies priorDependencies;
     private final RefreshCache facts = new RefreshCache();
+    private final Map<Address, Observed> observed = new ConcurrentHashMap<>();
     private SortedSet<Address> awaitedHosts;
     private Optional<PlanEffects> effects = Optional.empty();
     private Optional<SortedMap<Address, ProvidedMachine>> providedMachines = Optional.empty();
@@ -206,7 +208,7 @@ public final class DefaultPlanContext implements PlanContext {
 
     @Override
     public Observed observed(Address address) {
-        return inputs.observed(address);
+        return observed.computeIfAbsent(address, inputs::observed);
     }
 
     @Override

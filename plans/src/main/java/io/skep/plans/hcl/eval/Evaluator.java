@@ -215,6 +215,9 @@ public final class Evaluator {
         /** The maximum number of elements in a list or object, including nested elements. */
         private static final int MAX_NESTED_ELEMENTS = 1_000_000;
 
+        /** Well below the depth to which a state can be written. */
+        private static final int MAX_VALUE_DEPTH = 200;
+
         private static final int CHARS_PER_STEP = 8;
 
         private long remainingSteps = MAX_STEPS;
@@ -233,7 +236,7 @@ public final class Evaluator {
             switch (value) {
                 case Value.Text(String text) -> charge(text.length() / CHARS_PER_STEP, range);
                 case Value.Items _, Value.Entries _ -> {
-                    int count = countElements(value, MAX_NESTED_ELEMENTS);
+                    int count = countElements(value, MAX_NESTED_ELEMENTS, MAX_VALUE_DEPTH, range);
                     if (count > MAX_NESTED_ELEMENTS) {
                         throw EvaluationFailure.withoutValues(
                                 "Collection too large",
@@ -261,7 +264,13 @@ public final class Evaluator {
         }
 
         /** Counts a value and its nested elements, stopping once the count exceeds the limit. */
-        private static int countElements(Value value, int limit) {
+        private static int countElements(Value value, int limit, int depthLeft, SourceRange range) {
+            if (depthLeft < 0) {
+                throw EvaluationFailure.withoutValues(
+                        "Value nested too deeply",
+                        "Lists and objects can be nested at most " + MAX_VALUE_DEPTH + " levels deep.",
+                        range);
+            }
             int count = 1;
             Iterable<Value> children = switch (value) {
                 case Value.Items(var items) -> items;
@@ -276,7 +285,7 @@ public final class Evaluator {
                         Value.Masked _ -> List.of();
             };
             for (Value child : children) {
-                count += countElements(child, limit - count);
+                count += countElements(child, limit - count, depthLeft - 1, range);
                 if (count > limit) {
                     break;
                 }

@@ -127,11 +127,18 @@ class StoredJsonTest {
 
     @Test
     void rejects_a_value_that_is_nested_too_deeply() {
-        String deep = "[".repeat(300) + "]".repeat(300);
+        String deep = "[".repeat(501) + "]".repeat(501);
 
         assertThatThrownBy(() -> json.read(json.parse(deep), Value.class))
                 .isInstanceOf(JacksonException.class)
-                .hasMessageContaining("nested deeper");
+                .hasMessageContaining("nesting depth");
+    }
+
+    @Test
+    void reads_the_deepest_value_that_can_be_written() {
+        String deep = "[".repeat(500) + "]".repeat(500);
+
+        assertThat(json.read(json.parse(deep), Value.class)).isInstanceOf(Value.Items.class);
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.skep.swarm.service.block;
 
+import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.Map;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -90,9 +94,23 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                     "Each of the upstreams of " + address + " (" + service.location()
                             + ") must be a reference to a service, or a service's name."));
         } else if (upstreams instanceof Entries(var byPurpose) && hasKnownNetworks(service)) {
-            byPurpose.forEach(
-                    (purpose, upstream) -> hostNameOf(upstream).ifPresent(name -> checkName(service, purpose, name)));
+            Map<String, Set<Address>> byName = servicesByName();
+            byPurpose.forEach((purpose, upstream) -> hostNameOf(upstream)
+                    .ifPresent(name -> checkName(
+                            service, purpose, name, byName.getOrDefault(name, Set.of()).stream().map(resources::get).toList())));
         }
+    }
+
+    /** Returns the services that have each name or alias on any network. */
+    private Map<String, Set<Address>> servicesByName() {
+        Map<String, Set<Address>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Resource service : ServiceBlock.services(resources).values()) {
+            Stream<String> aliases = ServiceSpec.of(service.spec()).attachments().stream()
+                    .flatMap(attachment -> attachment.aliases().known().stream());
+            Stream.concat(Stream.of(nameOf(service)), aliases)
+                    .forEach(name -> byName.computeIfAbsent(name, _ -> new TreeSet<>()).add(service.address()));
+        }
+        return byName;
     }
 
     private Optional<String> hostNameOf(Value upstream) {
@@ -111,15 +129,14 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
         };
     }
 
-    private void checkName(Resource client, String purpose, String name) {
-        Collection<Resource> all = ServiceBlock.services(resources).values();
-        List<Resource> reachable = all.stream()
+    private void checkName(Resource client, String purpose, String name, List<Resource> candidates) {
+        List<Resource> reachable = candidates.stream()
                 .filter(other -> answersTo(other, name, sharedNetworks(client, other)))
                 .toList();
         if (TopLevelDomains.contains(name)) {
             keepPrivate(client, purpose, name, reachable);
         }
-        List<Resource> withThatName = all.stream()
+        List<Resource> withThatName = candidates.stream()
                 .filter(other -> nameOf(other).equalsIgnoreCase(name) || answersTo(other, name, networksOf(other)))
                 .toList();
         if (reachable.size() == 1 || !withThatName.stream().allMatch(Upstreams::hasKnownNetworks)) {
@@ -145,7 +162,7 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
             diagnostics.add(ServiceWarnings.UPSTREAM_UNREACHABLE
                     .about(client.address(), subject + ", but no service of this topology has that name.")
                     .withHint("Write a reference, as in service.NAME or stack.NAME.services.KEY.")
-                    .suggesting(name, all.stream().map(Upstreams::nameOf).toList()));
+                    .suggesting(name, ServiceBlock.services(resources).values().stream().map(Upstreams::nameOf).toList()));
         }
     }
 

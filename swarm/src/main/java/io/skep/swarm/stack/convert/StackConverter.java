@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import java.util.LinkedHashMap;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
@@ -183,7 +184,7 @@ public record StackConverter(
     /** Returns the image that skep builds for a service, or for another service with the same {@code image}. */
     private Optional<Address> builtImage(String name, Mapping service, Map<String, Resource> images) {
         Mapping services = stack.model().mapping("services");
-        Stream<String> sameImage = services.entries().keySet().stream()
+        Stream<String> sameImage = images.keySet().stream()
                 .filter(other -> service.text("image").isPresent()
                         && service.text("image").equals(services.mapping(other).text("image")));
         return Stream.concat(Stream.of(name), sameImage)
@@ -194,7 +195,7 @@ public record StackConverter(
 
     /** Returns the image of each service that has a build. An image that services share has the address of the first. */
     private Map<String, Resource> convertImages() {
-        Map<String, Resource> byService = new HashMap<>();
+        Map<String, Resource> byService = new LinkedHashMap<>();
         Map<Entries, Resource> bySpec = new HashMap<>();
         stack.model().mapping("services").entries().forEach((name, entry) -> {
             if (entry.value() instanceof Mapping service && isBuilt(service)) {
@@ -211,8 +212,7 @@ public record StackConverter(
     private Map<String, Resource> withSharedNames(Map<String, Resource> images) {
         Mapping services = stack.model().mapping("services");
         Map<Address, Integer> users = new TreeMap<>();
-        for (String name :
-                images.isEmpty() ? List.<String>of() : services.entries().keySet()) {
+        for (String name : services.entries().keySet()) {
             builtImage(name, services.mapping(name), images).ifPresent(image -> users.merge(image, 1, Integer::sum));
         }
         List<Address> shared = users.keySet().stream()

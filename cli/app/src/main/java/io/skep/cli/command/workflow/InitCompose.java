@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code skep init -compose}. */
 final class InitCompose {
+    /** init checks the topology that it writes, which takes long for more hosts. */
+    private static final int MAX_HOSTS = 1000;
+
     @Option(
             names = "--compose",
             paramLabel = "FILE",
@@ -41,7 +44,7 @@ final class InitCompose {
             description = "With -compose, create the hosts with a cloud's driver, lab or simulated.")
     private @Nullable String driver;
 
-    @Option(names = "--count", paramLabel = "N", description = "How many hosts -driver creates. Default: 3.")
+    @Option(names = "--count", paramLabel = "N", description = "How many hosts -driver creates, up to 1000. Default: 3.")
     private @Nullable Integer count;
 
     /** Returns whether there is a Compose file. Fails if the options do not fit together. */
@@ -49,8 +52,8 @@ final class InitCompose {
         if (files.isEmpty() && (!sites.isEmpty() || !openPorts.isEmpty() || driver != null)) {
             throw new UserError("-site, -open and -driver need a Compose file. Add -compose=compose.yaml.");
         }
-        if (count != null && (driver == null || count < 1)) {
-            throw new UserError("-count needs -driver, and must be at least 1.");
+        if (count != null && (driver == null || count < 1 || count > MAX_HOSTS)) {
+            throw new UserError("-count needs -driver, and must be from 1 to " + MAX_HOSTS + ".");
         }
         return !files.isEmpty();
     }

@@ -29,6 +29,34 @@ class InstancesTest {
     }
 
     @Test
+    void a_setting_counts_as_an_instance_on_each_host() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("swarm {}", """
+                swarm {}
+                host "h" {
+                  count = 300
+                  driver "simulated" {}
+                }
+                directory "d" {
+                  count = 200
+                  path  = "/srv/d${count.index}"
+                }
+                """);
+
+        assertThat(fleet.runExpecting(1, "plan")).containsOnlyOnce("Too many instances");
+    }
+
+    @Test
+    void a_value_that_locals_nest_too_deeply_is_refused() throws IOException {
+        String wrap = "[".repeat(125) + "%s" + "]".repeat(125);
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("swarm {}",
+                "swarm {}\nlocals { inner = " + wrap.formatted("1") + " }\noutput \"o\" { value = " + wrap.formatted("local.inner") + " }\n");
+
+        assertThat(fleet.runExpecting(1, "plan")).contains("Value nested too deeply");
+    }
+
+    @Test
     void the_instances_of_modules_and_their_blocks_are_limited_together() throws IOException {
         Fleet fleet = new Fleet(directory, "");
         Files.writeString(

@@ -1,5 +1,6 @@
 package io.skep.plans.core.config.eval;
 
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
@@ -36,9 +37,6 @@ final class Repetition {
     static final String ENABLED = "enabled";
 
     private static final int MAX_COUNT = 10_000;
-
-    /** The limit for all blocks and modules together, because the instances of a module and of its blocks multiply. */
-    private static final int MAX_INSTANCES = 50_000;
 
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
@@ -82,15 +80,15 @@ final class Repetition {
      * determined.
      */
     Optional<List<Iteration>> expand(Block block, Address address, Scope scope) {
-        if (evaluation.addInstances(0) > MAX_INSTANCES) {
+        if (evaluation.addInstances(0) > Topology.MAX_INSTANCES) {
             return Optional.empty();
         }
         return iterations(block, address, scope)
-                .flatMap(all -> evaluation.addInstances(all.size()) <= MAX_INSTANCES
+                .flatMap(all -> evaluation.addInstances(all.size()) <= Topology.MAX_INSTANCES
                         ? Optional.of(all)
                         : reportError(
                                 "Too many instances",
-                                "With " + address + ", the topology has more than " + MAX_INSTANCES
+                                "With " + address + ", the topology has more than " + Topology.MAX_INSTANCES
                                         + " instances of blocks and modules. Each instance of a module repeats all of its blocks. Lower count or for_each, or split the topology.",
                                 block.header()));
     }
