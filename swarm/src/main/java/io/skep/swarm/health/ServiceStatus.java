@@ -67,6 +67,11 @@ public record ServiceStatus(
         return running >= desired;
     }
 
+    /** Returns the images that run, which after a failed release are not the one in the spec. Without a task, returns that one. */
+    public List<String> shownImages() {
+        return runningImages.isEmpty() ? List.of(image) : runningImages;
+    }
+
     public boolean isJob() {
         return mode.endsWith("job");
     }

@@ -48,7 +48,7 @@ public record SwarmOverview(
         }
     }
 
-    /** A node's capacity, the part of it that tasks reserve, and its labels as {@code key=value}. */
+    /** A node's capacity, the part of it that tasks reserve, and its labels as {@code key=value}, without skep's own. */
     public record NodeDetails(Resources capacity, Resources reserved, List<String> labels) {}
 
     /** The number of running tasks that have the service's current spec, and the engine's message about the update. */
@@ -118,6 +118,7 @@ public record SwarmOverview(
         for (NodeView node : manager.nodes()) {
             String id = node.id();
             List<String> labels = node.labels().properties().stream()
+                    .filter(label -> !label.getKey().startsWith("io.skep."))
                     .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                     .sorted()
                     .toList();

@@ -141,14 +141,11 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         for (ServiceStatus service : services) {
             ServiceCondition condition = ServiceCondition.of(service);
             if (service.schedule().isEmpty() || condition.isProblem()) {
-                List<String> images =
-                        service.runningImages().isEmpty() ? List.of(service.image()) : service.runningImages();
                 table.addRow(
                         service.name() + (service.managed() ? "" : " (unmanaged)"),
                         service.running() + "/" + service.desired(),
-                        // To a Docker user, "healthy" means that a health check passes, and there may be none.
-                        condition == ServiceCondition.HEALTHY ? "running" : condition.label(),
-                        String.join(", ", ImageName.brief(images)));
+                        condition.word(),
+                        String.join(", ", ImageName.brief(service.shownImages())));
             }
         }
         return table;

@@ -90,6 +90,11 @@ public enum ServiceCondition {
         return label;
     }
 
+    /** Returns the label for people. To a Docker user, "healthy" means that a health check passes, and there may be none. */
+    public String word() {
+        return this == HEALTHY ? RUNNING.label : label;
+    }
+
     public boolean isProblem() {
         return !predicate.isEmpty();
     }

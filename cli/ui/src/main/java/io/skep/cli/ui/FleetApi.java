@@ -14,7 +14,7 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Answers the page's two queries in JSON. Every string passes through redaction here, whatever its source. Thread-safe. */
+/** Answers the page's queries in JSON. Every string passes through redaction here, whatever its source. Thread-safe. */
 public final class FleetApi {
 
     private final FleetWatcher watcher;
@@ -57,5 +57,10 @@ public final class FleetApi {
     /** Returns the latest logs of a service, or empty if there is no such service. */
     Optional<byte[]> logs(String service) {
         return watcher.pollLogs(service).map(json::writeValueAsBytes);
+    }
+
+    /** Returns a service's use of resources and its releases, or empty if there is no such service. */
+    Optional<byte[]> extras(String service) {
+        return watcher.pollExtras(service).map(json::writeValueAsBytes);
     }
 }

@@ -31,6 +31,7 @@ public final class UiServer implements AutoCloseable {
     private static final String ADDRESS = "127.0.0.1";
     private static final int TOKEN_BYTES = 20;
     private static final String LOGS = "api/logs/";
+    private static final String EXTRAS = "api/extras/";
 
     /** Refusing other names defeats DNS rebinding. Any port is allowed, so that {@code ssh -L} can choose its own. */
     private static final Pattern LOOPBACK_HOST = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d{1,5})?");
@@ -152,6 +153,8 @@ public final class UiServer implements AutoCloseable {
     private Optional<byte[]> query(String path) {
         if (path.equals("api/fleet")) {
             return Optional.of(api.fleet());
+        } else if (path.startsWith(EXTRAS)) {
+            return api.extras(path.substring(EXTRAS.length()));
         }
         return path.startsWith(LOGS) ? api.logs(path.substring(LOGS.length())) : Optional.empty();
     }

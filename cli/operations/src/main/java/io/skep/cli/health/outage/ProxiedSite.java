@@ -72,7 +72,7 @@ public record ProxiedSite(String domain, String proxy, String service) {
     }
 
     /** Lists the sites that were applied. Unlike the topology, the state needs no variables. */
-    static List<ProxiedSite> listIn(State state) {
+    public static List<ProxiedSite> listIn(State state) {
         List<ResourceState> services = servicesIn(state);
         return services.stream()
                 .filter(service -> label(service, ROLE_LABEL).equals(PROXY_ROLE))

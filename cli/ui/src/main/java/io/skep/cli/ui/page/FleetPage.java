@@ -143,7 +143,7 @@ public record FleetPage(
                         Freshness.of(readings.volumes(), slow),
                         "doctor",
                         Freshness.of(readings.doctor(), readings.doctorEnabled() ? slow : Polling.OFF)),
-                ProblemRow.list(readings, health.problems(), invocation),
+                ProblemRow.list(readings, health, invocation),
                 readings.state()
                         .value()
                         .flatMap(StateReading::operation)

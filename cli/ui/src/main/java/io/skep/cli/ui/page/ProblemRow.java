@@ -1,5 +1,12 @@
 package io.skep.cli.ui.page;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.service.release.ReleaseState;
+import io.skep.swarm.health.ServiceStatus;
+import io.skep.cli.health.RootCauses;
+import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.ui.watch.FleetReadings;
 import io.skep.cli.ui.watch.StateReading;
@@ -13,15 +20,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A problem as the page lists it. Hosts that have the same problem share one row.
+ * A problem as the page lists it. Problems that differ only in their subject share one row.
  *
  * @param check the name of the check that found the problem
  * @param view the page's view that shows the details, such as {@code hosts}; empty if there is no
  *     such view
  * @param subjects the IDs of the hosts, or the name of the service or other subject
+ * @param services the services whose views show it
  */
 record ProblemRow(
-        Tone tone, String check, String title, String detail, List<StepRow> steps, String view, List<String> subjects) {
+        Tone tone, String check, String title, String detail, List<StepRow> steps, String view, List<String> subjects, List<String> services) {
 
     private static final int MAX_NAMES = 3;
 
@@ -37,8 +45,8 @@ record ProblemRow(
     }
 
     /** Returns the problems of the cluster and of the page's own reads, errors first. */
-    static List<ProblemRow> list(FleetReadings readings, List<Problem> found, String invocation) {
-        List<Problem> problems = new ArrayList<>(found);
+    static List<ProblemRow> list(FleetReadings readings, ClusterHealth health, String invocation) {
+        List<Problem> problems = new ArrayList<>(RootCauses.of(health));
         readings.state()
                 .error()
                 .ifPresent(error ->
@@ -59,19 +67,44 @@ record ProblemRow(
                         "The topology has an error, so the page uses the last valid version and cannot redact newer secrets",
                         error,
                         "validate")));
-        // Hosts' problems are grouped by severity and message. A problem without a host is its own
-        // grouping key.
         return problems.stream()
-                .collect(Collectors.groupingBy(
-                        problem -> problem.host().isEmpty()
-                                ? List.of(problem)
-                                : List.of(problem.severity(), problem.message()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
+                .collect(Collectors.groupingBy(ProblemRow::groupingKey, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(group -> of(group, invocation))
+                .map(group -> of(group, health, invocation))
                 .toList();
+    }
+
+    /** A service has a view of its own, which must show its own next steps. */
+    private static List<?> groupingKey(Problem problem) {
+        if (!problem.host().isEmpty()) {
+            return List.of(problem.severity(), problem.message());
+        }
+        String name = problem.subject().name();
+        return name.isEmpty() || problem.subject().kind() == Problem.SubjectKind.SERVICE || !problem.effects().isEmpty()
+                ? List.of(problem)
+                : List.of(problem.severity(), problem.check(), problem.description().replace(name, ""));
+    }
+
+    /** Returns the services that a problem is about, or that are down because of it. */
+    private static Stream<String> servicesOf(Problem problem, ClusterHealth health) {
+        String id = problem.subject().id();
+        Stream<ServiceStatus> all = health.inputs().swarm().stream().flatMap(swarm -> swarm.services().stream());
+        return switch (problem.subject().kind()) {
+            case SERVICE -> Stream.of(id);
+            case SWARM -> all.filter(_ -> health.inputs().swarmError().isPresent()).map(ServiceStatus::name);
+            case HOST ->
+                all.filter(service -> health.inputs().swarm().orElseThrow().nodesAwaitedBy(service).stream()
+                                .anyMatch(node -> node.host().map(Address::toString).equals(Optional.of(id))))
+                        .map(ServiceStatus::name);
+            case RESOURCE ->
+                ReleaseState.allOf(health.inputs().state()).stream()
+                        .flatMap(stack -> stack.services().stream()
+                                .filter(member -> id.equals(member.address().toString())
+                                        || id.equals("stack." + stack.subject().name())))
+                        .map(ReleaseState.Member::name);
+            case NODE, NETWORK, VOLUME, CERTIFICATE, TOPOLOGY -> Stream.empty();
+        };
     }
 
     /**
@@ -82,7 +115,7 @@ record ProblemRow(
         return new Problem(severity, "page", Problem.Subject.TOPOLOGY, message, error, List.of(NextStep.skep(command)));
     }
 
-    private static ProblemRow of(List<Problem> group, String invocation) {
+    private static ProblemRow of(List<Problem> group, ClusterHealth health, String invocation) {
         Problem first = group.getFirst();
         String hosts = Wording.list(group.stream().map(Problem::host).toList(), MAX_NAMES);
         return new ProblemRow(
@@ -96,14 +129,21 @@ record ProblemRow(
                         .map(step -> StepRow.of(step, invocation))
                         .toList(),
                 view(first),
-                group.stream().map(problem -> problem.subject().id()).toList());
+                group.stream().map(problem -> problem.subject().id()).toList(),
+ group.stream().flatMap(problem -> servicesOf(problem, health)).distinct().toList());
     }
 
     /** Returns the detail of the first problem, and then the effects of all. */
     private static String describe(List<Problem> group) {
         String detail = group.getFirst().detail();
-        String effects = group.stream()
-                .flatMap(problem -> problem.effects().stream())
+        List<String> others = group.stream()
+                .skip(1)
+                .filter(problem -> problem.host().isEmpty())
+                .map(problem -> problem.subject().name())
+                .toList();
+        String effects = Stream.concat(
+                        group.stream().flatMap(problem -> problem.effects().stream()),
+                        others.isEmpty() ? Stream.empty() : Stream.of("The same goes for " + Wording.list(others, MAX_NAMES) + "."))
                 .distinct()
                 .collect(Collectors.joining(" "));
         return detail.isEmpty() || effects.isEmpty()

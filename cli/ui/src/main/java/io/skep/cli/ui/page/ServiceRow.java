@@ -1,5 +1,6 @@
 package io.skep.cli.ui.page;
 
+import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ServiceCondition;
 import io.skep.cli.health.StackRelease;
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
 /**
  * A service with its tasks.
  *
+ * @param images those of the running tasks, or else that of the spec
+ * @param sites the domains that a proxy passes on to it
  * @param update the engine's state for the current or last update; empty if there is none
  * @param tasks the unfinished tasks, and the failed ones of the task history
  * @param stack the name of the service's stack, or an empty string
@@ -43,7 +46,8 @@ record ServiceRow(
         String name,
         boolean managed,
         String mode,
-        String image,
+        List<String> images,
+        List<String> sites,
         List<String> ports,
         long running,
         long desired,
@@ -107,6 +111,12 @@ record ServiceRow(
             String error,
             String image) {
 
+        /** Returns this task as it is once no manager responds. */
+        TaskRow outdated(Set<String> stoppedHosts) {
+            String known = stoppedHosts.contains(hostId) ? "stopped" : "unknown";
+            return current ? new TaskRow(name, host, hostId, known, Tone.IDLE, /* current= */ true, Optional.empty(), "", image) : this;
+        }
+
         static TaskRow of(TaskInfo task) {
             Tone tone = task.hasFailed()
                     ? Tone.ERROR
@@ -126,15 +136,37 @@ record ServiceRow(
         }
     }
 
+    private record Verdict(String status, Tone tone, long running) {
+        static Verdict of(ServiceStatus service, ClusterHealth health) {
+            ServiceCondition condition = ServiceCondition.of(service);
+            Tone tone = service.isDown() && health.operation().isEmpty()
+                    ? Tone.ERROR
+                    : Tone.of(health, Problem.SubjectKind.SERVICE, service.name()).orElseGet(() -> toneOf(condition));
+            return new Verdict(condition.word(), tone, service.running());
+        }
+
+        /** Tasks outlive the managers, so the last report tells only that those on stopped hosts have ended. */
+        static Verdict withoutManager(ServiceStatus service, List<TaskRow> tasks, Set<String> stoppedHosts) {
+            long stopped = tasks.stream().filter(task -> task.current() && stoppedHosts.contains(task.hostId())).count();
+            return !service.isJob() && service.desired() > 0 && stopped >= service.running()
+                    ? new Verdict(ServiceCondition.DOWN.word(), Tone.ERROR, 0)
+                    : new Verdict("unknown", Tone.IDLE, Math.max(0, service.running() - stopped));
+        }
+    }
+
     static List<ServiceRow> list(SwarmOverview swarm, ClusterHealth health, SortedMap<Address, Resource> topology) {
         Map<String, Entries> declared = new HashMap<>();
         topology.values().stream()
                 .filter(resource -> resource.address().is(Kinds.SERVICE))
                 .forEach(resource -> declared.put(ObjectNames.dockerName(resource.address()), resource.spec()));
+        boolean outdated = health.inputs().swarmError().isPresent();
+        Set<String> stoppedHosts = stoppedHosts(health);
+        Map<String, List<String>> sites = ProxiedSite.listIn(health.inputs().state()).stream()
+                .collect(Collectors.groupingBy(ProxiedSite::service, Collectors.mapping(ProxiedSite::domain, Collectors.toList())));
         Map<String, List<TaskRow>> tasks = swarm.tasks().stream()
                 .filter(task -> !task.isFinished() || task.hasFailed())
                 .collect(
-                        Collectors.groupingBy(TaskInfo::service, Collectors.mapping(TaskRow::of, Collectors.toList())));
+                        Collectors.groupingBy(TaskInfo::service, Collectors.mapping(task -> outdated ? TaskRow.of(task).outdated(stoppedHosts) : TaskRow.of(task), Collectors.toList())));
         Map<ReleaseSubject, List<ReleaseRow>> releases = StackRelease.listIn(
                         health.inputs().state())
                 .stream()
@@ -142,25 +174,24 @@ record ServiceRow(
                         StackRelease::subject, Collectors.mapping(ReleaseRow::of, Collectors.toList())));
         return swarm.status().services().stream()
                 .map(service -> {
-                    ServiceCondition condition = ServiceCondition.of(service);
+                    List<TaskRow> own = tasks.getOrDefault(service.name(), List.of());
+                    Verdict verdict = outdated ? Verdict.withoutManager(service, own, stoppedHosts) : Verdict.of(service, health);
                     ServiceDetails details =
                             Objects.requireNonNull(swarm.details().get(service.name()));
                     return new ServiceRow(
                             service.name(),
                             service.managed(),
                             service.mode(),
-                            service.image(),
+                            service.shownImages(),
+                            sites.getOrDefault(service.name(), List.of()),
                             swarm.ports().getOrDefault(service.name(), List.of()),
-                            service.running(),
+                            verdict.running(),
                             service.desired(),
-                            condition.label(),
-                            Tone.of(health, Problem.SubjectKind.SERVICE, service.name())
-                                    .orElseGet(() -> tone(condition)),
+                            verdict.status(), verdict.tone(),
                             service.updateState(),
                             Optional.ofNullable(swarm.rollouts().get(service.name())),
                             service.failures(),
-                            tasks.getOrDefault(service.name(), List.of()),
-                            details.stack(),
+own, details.stack(),
                             SettingRow.list(details.attributes(), declared.getOrDefault(service.name(), Entries.NONE)),
                             obstacles(details, swarm.status().nodes()),
                             service.schedule().map(ScheduleRow::of),
@@ -171,6 +202,13 @@ record ServiceRow(
                                     List.of()));
                 })
                 .toList();
+    }
+
+    private static Set<String> stoppedHosts(ClusterHealth health) {
+        return health.hosts().stream()
+                .filter(host -> health.inputs().cluster().filter(cluster -> cluster.reachability(host.address()).isStopped()).isPresent())
+                .map(host -> host.address().toString())
+                .collect(Collectors.toSet());
     }
 
     private static List<ObstacleRow> obstacles(ServiceDetails details, List<NodeStatus> nodes) {
@@ -184,9 +222,9 @@ record ServiceRow(
 
     /**
      * Returns the tone of a service for which no problem is reported. Its condition may still be bad, because no
-     * problem is reported while the service is being changed or the swarm does not respond.
+     * problem is reported while the service is being changed.
      */
-    private static Tone tone(ServiceCondition condition) {
+    private static Tone toneOf(ServiceCondition condition) {
         return switch (condition) {
             case HEALTHY, COMPLETE, SCHEDULED -> Tone.OK;
             case NO_TASKS -> Tone.IDLE;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     that the host only mounts, such as an NFS share
  * @param hostIds the host that has the volume. For a cluster volume, the hosts whose tasks use it.
  * @param services the services that mount a volume of this name, on any host
- * @param backup empty unless the volume is declared with backups
+ * @param backup empty unless the volume is declared
  * @param drill empty unless the backups have a drill, which is a test restore
  */
 record VolumeRow(
@@ -49,6 +49,8 @@ record VolumeRow(
      * @param text a status to show beside that time, such as {@code late}; may be empty
      */
     record BackupCell(Optional<Instant> lastGood, String text, Tone tone) {
+        static final BackupCell NONE = new BackupCell(Optional.empty(), "no backups", Tone.IDLE);
+
         static BackupCell of(TimerHealth timer) {
             String trouble = timer.record().isEmpty()
                     ? (timer.newestSnapshot().isPresent() ? "not running" : "unknown")
@@ -153,7 +155,7 @@ record VolumeRow(
                 services,
                 active ? status : declared.statusWord(),
                 active ? tone : declared.status() == Status.LOST ? Tone.ERROR : Tone.WARNING,
-                declared.backups().map(BackupCell::of),
+                declared.backups().map(BackupCell::of).or(() -> Optional.of(BackupCell.NONE)),
                 declared.drills().map(BackupCell::of));
     }
 

@@ -1,5 +1,6 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.service.task.TaskCauses;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.LoadedTopology;
@@ -76,6 +77,7 @@ public final class FleetWatcher implements AutoCloseable {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Map<String, Poller<LogTail>> logs = new ConcurrentHashMap<>();
+    private final Map<String, Poller<ServiceExtras>> extras = new ConcurrentHashMap<>();
     private final TaskCauses causes = new TaskCauses();
     private final Source session;
     private final Intervals intervals;
@@ -167,20 +169,32 @@ public final class FleetWatcher implements AutoCloseable {
 
     /** Like {@link #poll}, for a service's logs. Returns empty if the swarm is not known to have that service. */
     public Optional<Reading<LogTail>> pollLogs(String name) {
+        return pollService(logs, name, (stored, service) -> LogTail.read(readContext(stored), clock, name, service.desired()));
+    }
+
+    /** Like {@link #pollLogs}, for a service's use of resources and its releases. */
+    public Optional<Reading<ServiceExtras>> pollExtras(String name) {
+        return pollService(extras, name, (stored, _) -> ServiceExtras.read(readContext(stored), clock, stored.state(), name));
+    }
+
+    private interface ServiceRead<T> {
+        T of(StateReading stored, ServiceStatus service) throws RemoteException, InterruptedException;
+    }
+
+    private <T> Optional<Reading<T>> pollService(Map<String, Poller<T>> pollers, String name, ServiceRead<T> read) {
         List<ServiceStatus> services = swarm.latest()
                 .value()
                 .flatMap(overview -> overview)
                 .map(overview -> overview.status().services())
                 .orElse(List.of());
-        logs.keySet().retainAll(services.stream().map(ServiceStatus::name).toList());
+        pollers.keySet().retainAll(services.stream().map(ServiceStatus::name).toList());
         return services.stream()
                 .filter(service -> service.name().equals(name))
                 .findFirst()
                 .map(service -> {
                     StateReading stored = state.latest().value().orElseThrow();
-                    Poller<LogTail> poller =
-                            logs.computeIfAbsent(name, _ -> new Poller<>(intervals.live(), clock, executor));
-                    poller.poll(() -> LogTail.read(readContext(stored), clock, name, service.desired()));
+                    Poller<T> poller = pollers.computeIfAbsent(name, _ -> new Poller<>(intervals.live(), clock, executor));
+                    poller.poll(() -> read.of(stored, service));
                     return poller.latest();
                 });
     }

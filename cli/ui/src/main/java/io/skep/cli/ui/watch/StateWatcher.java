@@ -60,7 +60,7 @@ final class StateWatcher {
         topologyError = reloaded.problems().stream()
                 .filter(Diagnostic::isError)
                 .findFirst()
-                .map(Diagnostic::summary);
+                .map(error -> error.summary() + ". " + error.detail());
         if (reloaded.topology().isPresent()) {
 
             loaded = reloaded;

@@ -15,7 +15,7 @@ export function serverTime() {
 /**
  * Returns a document, or null if it does not exist. Throws an error with a message for the user.
  *
- * @param {"fleet" | "logs"} kind
+ * @param {"fleet" | "logs" | "extras"} kind
  * @param {string} [subject]
  * @returns {Promise<unknown>}
  */

@@ -5,7 +5,7 @@ import { element, update } from "./dom.js";
 import { VIEWS, byId, currentRoute, render } from "./shell.js";
 import { route } from "./widgets.js";
 
-/** @import {Fleet, Logs, Page} from "./types.js" */
+/** @import {Extras, Fleet, Logs, Page} from "./types.js" */
 
 /** The server decides how often the cluster is read. Asking it more often costs only a cached answer. */
 const POLL_MS = 1000;
@@ -16,7 +16,7 @@ const search = /** @type {HTMLInputElement} */ (byId("search"));
 const help = /** @type {HTMLDialogElement} */ (byId("help"));
 
 /** @type {Omit<Page, "fleet" | "query"> & {fleet: ?Fleet}} */
-const state = { fleet: null, logs: null, failure: "", sorting: new Map(), expanded: new Set(), copied: "" };
+const state = { fleet: null, logs: null, extras: null, failure: "", sorting: new Map(), expanded: new Set(), copied: "" };
 
 function draw() {
   if (state.fleet) render({ ...state, fleet: state.fleet, query: search.value.trim() });
@@ -27,8 +27,11 @@ async function poll() {
   const { view, subject } = currentRoute();
   try {
     state.fleet = /** @type {Fleet} */ (await query("fleet"));
-    const logs = view.name === "services" && subject ? await query("logs", subject) : null;
-    if (subject === currentRoute().subject) state.logs = /** @type {?Logs} */ (logs);
+    const [logs, extras] = view.name === "services" && subject ? await Promise.all([query("logs", subject), query("extras", subject)]) : [null, null];
+    if (subject === currentRoute().subject) {
+      state.logs = /** @type {?Logs} */ (logs);
+      state.extras = /** @type {?Extras} */ (extras);
+    }
     state.failure = "";
   } catch (error) {
     state.failure = error instanceof Error ? error.message : String(error);
@@ -130,6 +133,7 @@ search.addEventListener("input", draw);
 addEventListener("hashchange", () => {
   search.value = "";
   state.logs = null;
+  state.extras = null;
   draw();
   scrollTo(0, 0);
   byId("view").focus({ preventScroll: true });

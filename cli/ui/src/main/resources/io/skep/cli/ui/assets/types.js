@@ -4,7 +4,7 @@
 /** @typedef {"state" | "swarm" | "hosts" | "volumes" | "doctor"} SourceName */
 /** @typedef {{at: ?string, error: ?string, stale: boolean, polling: "on" | "paused" | "off"}} Freshness */
 /** @typedef {{text: string, command: string}} Step */
-/** @typedef {{tone: Tone, check: string, title: string, detail: string, steps: Step[], view: string, subjects: string[]}} Problem */
+/** @typedef {{tone: Tone, check: string, title: string, detail: string, steps: Step[], view: string, subjects: string[], services: string[]}} Problem */
 /** @typedef {{nanoCpus: number, memoryBytes: number}} Resources */
 /** @typedef {{name: string, subnet: string, used: number, capacity: number, tone: Tone}} Network */
 /** @typedef {{kind: "swarm_ca" | "node" | "tls_ca" | "engine" | "client", name: string, expires: string, tone: Tone}} Certificate */
@@ -58,7 +58,8 @@
  * @property {string} name
  * @property {boolean} managed
  * @property {string} mode
- * @property {string} image
+ * @property {string[]} images
+ * @property {string[]} sites
  * @property {string[]} ports
  * @property {number} running
  * @property {number} desired
@@ -96,6 +97,10 @@
 
 /** @typedef {{task: string, at: string, stderr: boolean, text: string}} LogLine */
 /** @typedef {{value: ?{lines: LogLine[], notices: string[]}, at: ?string, error: ?string, stale: boolean}} Logs */
+/** @typedef {{cpus: number, cpuLimit: number, memory: number, memoryLimit: number}} Usage */
+/** @typedef {{task: string, host: string, usage: ?Usage}} TaskUsage */
+/** @typedef {{title: string, standing: string, user: string, time: ?string, image: string}} PastRelease */
+/** @typedef {{value: ?{usage: TaskUsage[], releases: PastRelease[]}, at: ?string, error: ?string, stale: boolean}} Extras */
 
 /**
  * Everything that a view renders.
@@ -103,6 +108,7 @@
  * @typedef {object} Page
  * @property {Fleet} fleet
  * @property {?Logs} logs the logs of the open service
+ * @property {?Extras} extras the use of resources and the releases of the open service
  * @property {string} query the search text
  * @property {string} failure why the server cannot be reached; empty while it can
  * @property {Map<string, {column: number, descending: boolean}>} sorting the chosen order, by table

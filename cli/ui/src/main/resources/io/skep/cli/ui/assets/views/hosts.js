@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { collator, count, cpus, gibibytes, matches, shellQuote } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, route, time } from "../widgets.js";
-import { problemCard, problemsOf } from "./problems.js";
+import { problemCard, problemsOfHost } from "./problems.js";
 import { taskCard, tasksByHost } from "./tasks.js";
 import { volumeCard } from "./volumes.js";
 
@@ -18,6 +18,11 @@ const MAX_DOTS = 24;
 /** @param {Host} host */
 function isManager(host) {
   return host.role === "leader" || host.role === "manager";
+}
+
+/** @param {ServiceTask[]} tasks */
+function running(tasks) {
+  return tasks.filter((task) => task.current && task.status === "running");
 }
 
 /** @param {Page} page */
@@ -54,7 +59,7 @@ export function hostTable(page) {
     { title: "Role", value: (host) => host.role },
     { title: "Address", wide: true, value: (host) => host.address, cell: (host) => element("span.mono", {}, host.address) },
     { title: "Engine", wide: true, value: (host) => host.engine },
-    { title: "Tasks", value: (host) => tasks.get(host.id)?.filter((task) => task.status === "running").length ?? 0 },
+    { title: "Tasks", value: (host) => running(tasks.get(host.id) ?? []).length },
     { title: "CPUs reserved", wide: true, value: (host) => host.node?.reserved.nanoCpus ?? 0, cell: (host) => reservation(host, "nanoCpus") },
     { title: "Memory reserved", wide: true, value: (host) => host.node?.reserved.memoryBytes ?? 0, cell: (host) => reservation(host, "memoryBytes") },
     { title: "Labels", wide: true, value: (host) => host.node?.labels.join() ?? "", cell: hostLabels },
@@ -93,13 +98,13 @@ export function hostMap(page) {
  * @param {ServiceTask[]} tasks
  */
 function tile(host, tasks) {
-  const current = tasks.filter((task) => task.current);
+  const current = tasks.filter((task) => task.current && task.status !== "complete");
   const dots = current.slice(0, MAX_DOTS).map((task) => element(`i.${task.tone}`, { title: `${task.name}: ${task.status}` }));
   return element(
     `a.host-tile.${host.tone}`,
     { href: route("hosts", host.id), "data-item": "", "data-key": host.id },
     element("span.name.clip", { title: host.name }, host.name),
-    element("span.note", {}, [host.role, host.node && count(current.length, "task")].filter(Boolean).join(" · ") || host.address),
+    element("span.note", {}, [host.role, host.node && count(running(tasks).length, "task")].filter(Boolean).join(" · ") || host.address),
     host.tone === "ok" ? element("span.dots", {}, dots, current.length > MAX_DOTS && "…") : badge(host.tone, host.status),
   );
 }
@@ -131,7 +136,7 @@ export function hostView(page, id) {
   const expiry = (/** @type {string} */ kind) => certificates.filter((each) => each.kind === kind).map((each) => time(each.expires))[0];
   return [
     heading(host.name, host.reason || host.id, badge(host.tone, host.status)),
-    problemCard(page, problemsOf(page, "hosts", id)),
+    problemCard(page, problemsOfHost(page, id)),
     card(
       page,
       { title: "Details", source: hostSource(page), note: host.driver && command(page, `${fleet.invocation} ssh ${shellQuote(host.id)}`) },

@@ -7,6 +7,7 @@ import { findNetworks, networkTable } from "./checks.js";
 import { findHosts, hostMap, hostTable } from "./hosts.js";
 import { operationCard, problemCard } from "./problems.js";
 import { findServices, serviceTable } from "./services.js";
+import { volumeCard } from "./volumes.js";
 
 /** @import {Page, SourceName, Tone} from "../types.js" */
 
@@ -58,6 +59,7 @@ function searchResults(page) {
     problemCard(page, page.fleet.problems),
     findHosts(page).length > 0 && hostTable(page),
     findServices(page).length > 0 && serviceTable(page, "Services"),
+    volumeCard(page, () => true),
     findNetworks(page).length > 0 && networkTable(page),
   ].filter(Boolean);
   const none = page.fleet.loading ? "Still checking the cluster. So far, nothing matches" : "Nothing matches";

@@ -10,14 +10,21 @@ const INITIAL_PROBLEMS = 6;
 const MAX_STEPS = 8;
 
 /**
- * Returns the problems of one host or service.
+ * @param {Page} page
+ * @param {string} id
+ */
+export function problemsOfHost(page, id) {
+  return page.fleet.problems.filter((problem) => problem.view === "hosts" && problem.subjects.includes(id));
+}
+
+/**
+ * Returns the problems of these services, and those that they are down for.
  *
  * @param {Page} page
- * @param {string} view
- * @param {string} subject
+ * @param {string[]} names
  */
-export function problemsOf(page, view, subject) {
-  return page.fleet.problems.filter((problem) => problem.view === view && problem.subjects.includes(subject));
+export function problemsOfServices(page, names) {
+  return page.fleet.problems.filter((problem) => problem.services.some((name) => names.includes(name)));
 }
 
 /**

@@ -5,7 +5,8 @@ import { count, matches, relative, shellQuote, sum } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, command, empty, facts, heading, itemLink, meter, prose, route } from "../widgets.js";
 import { definitionCard, obstacleCard } from "./definition.js";
-import { problemCard, problemsOf } from "./problems.js";
+import { releaseCard, usageCard } from "./extras.js";
+import { problemCard, problemsOfServices } from "./problems.js";
 import { image, taskCard } from "./tasks.js";
 import { volumeCard } from "./volumes.js";
 
@@ -15,7 +16,14 @@ const CLOCK = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 
 /** @param {Page} page */
 export function findServices(page) {
-  return page.fleet.services.filter((service) => matches(page.query, [service.name, service.status, service.image, service.mode, service.stack, ...service.ports]));
+  return page.fleet.services.filter(({ name, status, images, mode, stack, ports, sites, tasks }) =>
+    matches(page.query, [name, status, mode, stack, ...images, ...ports, ...sites, ...tasks.filter((task) => task.current).map((task) => task.host)]),
+  );
+}
+
+/** @param {Service} service */
+export function isHeld(service) {
+  return service.releases.some(({ standing }) => standing === "held");
 }
 
 /** @param {Service} service */
@@ -34,7 +42,7 @@ function replicas(service) {
 function rollout({ rollout: progress, desired, update, tone }) {
   const verb = update.startsWith("rollback") ? "rolled back" : "updated";
   if (progress) return meter(progress.updated, desired, tone, `${progress.updated} / ${desired} ${verb}`);
-  return update && element("span.note", {}, verb);
+  return update === "rollback_completed" && element("span.note", {}, verb);
 }
 
 /**
@@ -58,14 +66,15 @@ export function serviceTable(page, title, test = () => true) {
     {
       title: "Service",
       value: (service) => service.name,
-      cell: (service) => [itemLink(route("services", service.name), service.name), !service.managed && element("span.chip", {}, "unmanaged")],
+      cell: (service) => [itemLink(route("services", service.name), service.name), !service.managed && element("span.chip", {}, "unmanaged"), isHeld(service) && element("span.chip", {}, "held")],
     },
     STATUS_COLUMN,
     { title: "Tasks", value: (service) => service.running, cell: replicas },
-    { title: "Rollout", wide: true, value: (service) => service.update, cell: rollout },
+    { title: "Rollout", wide: true, value: (service) => (service.update === "completed" ? "" : service.update), cell: rollout },
     { title: "Failed tasks", wide: true, value: (service) => service.failures.count || "" },
     { title: "Mode", wide: true, value: (service) => service.mode },
-    { title: "Image", wide: true, value: (service) => service.image, cell: (service) => image(service.image) },
+    { title: "Sites", wide: true, value: (service) => service.sites.join(", "), cell: (service) => element("span.clip", {}, service.sites.join(", ")) },
+    { title: "Image", wide: true, value: (service) => service.images.join(), cell: (service) => element("span.chips", {}, service.images.map(image)) },
   ]);
   return card(page, { title, source: "swarm" }, list || empty(page, "swarm", "No services."));
 }
@@ -86,9 +95,13 @@ export function serviceView(page, name) {
   const service = fleet.services.find((candidate) => candidate.name === name);
   if (!service) return [heading(name), empty(page, "swarm", "The swarm has no such service.")];
   return [
-    heading(name, service.image, badge(service.tone, service.status)),
-    problemCard(page, problemsOf(page, "services", name)),
+    heading(name, service.images.join(", "), badge(service.tone, service.status)),
+    problemCard(page, problemsOfServices(page, [name])),
     obstacleCard(page, service),
+    taskCard(page, service.tasks.map((task) => ({ ...task, service: name }))),
+    logCard(page, name),
+    usageCard(page),
+    releaseCard(page),
     card(
       page,
       { title: "Details", source: "swarm" },
@@ -100,6 +113,7 @@ export function serviceView(page, name) {
         ["Last run", lastRun(service)],
         ["Next run", service.schedule?.nextRun && relative(service.schedule.nextRun)],
         ["Stack", service.stack && element("a", { href: route("stacks", service.stack) }, service.stack)],
+        ["Sites", service.sites.join(", ")],
         ["Published ports", service.ports.join(", ")],
         ["Managed by skep", service.managed ? "yes" : "no"],
         ["Recently failed tasks", service.failures.count],
@@ -108,8 +122,6 @@ export function serviceView(page, name) {
       ]),
     ),
     definitionCard(page, service),
-    logCard(page, name),
-    taskCard(page, service.tasks.map((task) => ({ ...task, service: name }))),
     volumeCard(page, (volume) => volume.services.includes(name)),
   ];
 }

@@ -4,8 +4,8 @@ import { element } from "../dom.js";
 import { count, matches, sum } from "../format.js";
 import { STATUS_COLUMN, table, worstFirst } from "../table.js";
 import { badge, card, empty, heading, itemLink, meter, route } from "../widgets.js";
-import { problemCard, problemsOf } from "./problems.js";
-import { releases, serviceTable } from "./services.js";
+import { problemCard, problemsOfServices } from "./problems.js";
+import { isHeld, releases, serviceTable } from "./services.js";
 import { volumeCard } from "./volumes.js";
 
 /** @import {Fleet, Page} from "../types.js" */
@@ -20,12 +20,13 @@ export function stacks(fleet) {
   return names.map((name) => {
     const services = worstFirst(fleet.services.filter((service) => service.stack === name));
     const worst = services.find((service) => service.tone !== "idle") ?? services[0];
+    const held = worst?.tone === "ok" && services.some(isHeld);
     return {
       name,
       services,
       release: releases(services.find((service) => service.managed)),
-      tone: worst?.tone ?? "idle",
-      status: worst?.tone === "ok" ? "healthy" : `${worst?.name ?? ""}: ${worst?.status ?? ""}`,
+      tone: held ? "warning" : (worst?.tone ?? "idle"),
+      status: held ? "rolled back" : worst?.tone === "ok" ? "running" : `${worst?.name ?? ""}: ${worst?.status ?? ""}`,
       running: sum(services, (service) => service.running),
       desired: sum(services, (service) => service.desired),
     };
@@ -43,7 +44,7 @@ export function stacksView(page) {
     },
     STATUS_COLUMN,
     { title: "Release", wide: true, value: ({ release }) => release },
-    { title: "Services", value: ({ services }) => services.length },
+    { title: "Services", wide: true, value: ({ services }) => services.length },
     { title: "Tasks", value: ({ running }) => running, cell: ({ running, desired, tone }) => meter(running, desired, running < desired ? tone : "ok", `${running} / ${desired}`) },
   ]);
   return [
@@ -62,7 +63,7 @@ export function stackView(page, name) {
   const names = stack.services.map((service) => service.name);
   return [
     heading(name, [count(names.length, "service"), count(stack.running, "task"), stack.release].filter(Boolean).join(", "), badge(stack.tone, stack.status)),
-    problemCard(page, names.flatMap((service) => problemsOf(page, "services", service))),
+    problemCard(page, problemsOfServices(page, names)),
     serviceTable(page, "Services of the stack", (service) => service.stack === name),
     volumeCard(page, (volume) => volume.services.some((service) => names.includes(service))),
   ];

@@ -35,6 +35,7 @@ function volumeTable(page, volumes) {
     { title: "Host", value: hostNames, cell: ({ hostIds }) => element("span.chips", {}, hostIds.map((id) => hostLink(page, id))) },
     {
       title: "Services",
+      wide: true,
       value: ({ services }) => services.join(),
       cell: ({ services }) => element("span.chips", {}, services.map((name) => element("a", { href: route("services", name), "data-item": "" }, name))),
     },
