@@ -291,7 +291,7 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
         }
         String startErrors = swarm.services().stream()
                 .filter(service -> !service.startError().isEmpty())
-                .map(service -> "Swarm says of " + service.name() + ": " + service.startError() + "\n")
+                .map(service -> "A task of " + service.name() + " cannot start: " + service.startError() + "\n")
                 .collect(Collectors.joining());
         return services.isEmpty() ? "" : "\n" + services.render() + startErrors;
     }

@@ -4,6 +4,7 @@ import static io.skep.cli.ui.ServedFleet.CANARY;
 import static io.skep.cli.ui.ServedFleet.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.testing.Await;
 import io.skep.swarm.engineapi.EngineJson;
@@ -58,7 +59,10 @@ class UiBrowserTest {
             awaitText("All services");
             press("j", Keys.ENTER);
             awaitText(MARKUP + " (sensitive value)");
+            awaitText("32 MiB");
+            assertThat(text()).containsSubsequence("Tasks", "Logs", "Resource use", "Releases", "Details");
             assertNoMarkup();
+            assertTablesFitAPhone();
 
             ObjectNode service = EngineJson.object().put("Name", "<b>name</b>");
             service.withObject("/TaskTemplate/ContainerSpec")
@@ -102,6 +106,7 @@ class UiBrowserTest {
                     .entrySet()) {
                 press(view.getKey());
                 awaitText(view.getValue());
+                assertTablesFitAPhone();
             }
 
             press("1");
@@ -134,6 +139,16 @@ class UiBrowserTest {
             awaitText("The data below is stale.");
             assertThat(text()).contains("w-1: the host is unreachable", "Disconnected");
         }
+    }
+
+    private void assertTablesFitAPhone() {
+        browser.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 360, "height", 740, "deviceScaleFactor", 1, "mobile", true));
+        assertThat(browser.executeScript("return [...document.querySelectorAll('.table')]"
+                        + ".filter((table) => table.scrollWidth > table.clientWidth).map((table) => table.dataset.key)"))
+                .isEqualTo(List.of());
+        browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
     }
 
     private void assertNoMarkup() {
