@@ -1,6 +1,5 @@
 package io.skep.cli;
 
-import io.skep.cli.command.inspect.StatsCommand;
 import io.skep.cli.command.connect.ConfigCommand;
 import io.skep.cli.command.connect.ContextCommand;
 import io.skep.cli.command.connect.EnvCommand;
@@ -18,6 +17,7 @@ import io.skep.cli.command.inspect.OutputCommand;
 import io.skep.cli.command.inspect.PsCommand;
 import io.skep.cli.command.inspect.ReleasesCommand;
 import io.skep.cli.command.inspect.ShowCommand;
+import io.skep.cli.command.inspect.StatsCommand;
 import io.skep.cli.command.inspect.StatusCommand;
 import io.skep.cli.command.inspect.UiCommand;
 import io.skep.cli.command.operate.ActivateCommand;

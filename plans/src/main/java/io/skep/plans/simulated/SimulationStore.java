@@ -1,7 +1,7 @@
 package io.skep.plans.simulated;
 
-import java.util.SequencedMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,5 @@
 package io.skep.provision.setting;
 
-import java.util.IdentityHashMap;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
@@ -24,6 +23,7 @@ import io.skep.provision.setting.kind.FileSetting;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -119,13 +119,17 @@ public final class HostSettings {
         for (Resource setting : settings) {
             List<Candidate> selected = ResticSettings.installsRestic(setting.address())
                     ? ResticSettings.select(setting, hosts, topology.resources())
-                    : SettingControls.of(setting.spec()).hosts().map(hosts::matching).orElse(hosts.all());
+                    : SettingControls.of(setting.spec())
+                            .hosts()
+                            .map(hosts::matching)
+                            .orElse(hosts.all());
             selections.put(setting, selected);
             count += selected.size();
             if (count > Topology.MAX_INSTANCES) {
                 diagnostics.add(Diagnostic.error(
                                 "Too many instances",
-                                "With " + setting.address() + " (" + setting.location() + "), the topology has more than "
+                                "With " + setting.address() + " (" + setting.location()
+                                        + "), the topology has more than "
                                         + Topology.MAX_INSTANCES
                                         + " instances of host settings. A setting has an instance for each of its hosts.")
                         .withHint("Give the settings fewer hosts, or split the topology."));

@@ -1,14 +1,5 @@
 package io.skep.provision.simulated;
 
-import tools.jackson.databind.JsonNode;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import io.skep.plans.image.ImageArchive;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
@@ -21,14 +12,23 @@ import io.skep.provision.firewall.owner.OwnersFirewall;
 import io.skep.provision.resource.OnHostType;
 import io.skep.provision.wireguard.SimulatedTunnels;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,12 +1,12 @@
 package io.skep.swarm.fake;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Instant;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

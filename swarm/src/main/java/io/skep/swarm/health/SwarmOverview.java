@@ -1,6 +1,5 @@
 package io.skep.swarm.health;
 
-import io.skep.swarm.service.task.TaskCauses;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -12,6 +11,7 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.swarm.service.task.TaskInfo;
 import io.skep.swarm.service.task.TaskListing;
 import java.util.HashMap;
@@ -74,7 +74,8 @@ public record SwarmOverview(
                 context,
                 new Managers.SearchResult.Reached(reached.host(), manager, reached.membership()),
                 /* queryHosts= */ false,
-                Map.of(), causes);
+                Map.of(),
+                causes);
         return new SwarmOverview(
                 reached.host(),
                 status,

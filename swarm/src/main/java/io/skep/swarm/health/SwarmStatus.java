@@ -1,7 +1,7 @@
 package io.skep.swarm.health;
 
-import io.skep.swarm.network.SubnetUsage;
 import io.skep.plans.resource.RaftQuorum;
+import io.skep.swarm.network.SubnetUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

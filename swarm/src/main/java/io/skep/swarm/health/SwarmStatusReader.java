@@ -1,7 +1,5 @@
 package io.skep.swarm.health;
 
-import io.skep.swarm.service.task.TaskCauses;
-import io.skep.swarm.network.SubnetUsage;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.remote.RemoteException;
@@ -16,9 +14,11 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeOutputs;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.network.SwarmNetwork;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.service.rollout.FailedPull;
+import io.skep.swarm.service.task.TaskCauses;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,8 @@ public final class SwarmStatusReader {
             throws RemoteException, InterruptedException {
         Optional<Managers.SearchResult.Reached> reached = Managers.require(context);
         return reached.isPresent()
-                ? Optional.of(readFromManager(context, reached.get(), /* queryHosts= */ true, backupStops, new TaskCauses()))
+                ? Optional.of(
+                        readFromManager(context, reached.get(), /* queryHosts= */ true, backupStops, new TaskCauses()))
                 : Optional.empty();
     }
 
@@ -68,7 +69,8 @@ public final class SwarmStatusReader {
         List<NodeView> nodes = lists.get(0).stream().map(NodeView::new).toList();
         List<SwarmService> services =
                 lists.get(1).stream().map(SwarmService::new).toList();
-        List<SwarmTask> tasks = causes.explain(context, manager, lists.get(2).stream().map(SwarmTask::new).toList());
+        List<SwarmTask> tasks = causes.explain(
+                context, manager, lists.get(2).stream().map(SwarmTask::new).toList());
         List<SwarmNetwork> networks =
                 lists.get(3).stream().map(SwarmNetwork::new).toList();
         return new SwarmStatus(

@@ -1,8 +1,7 @@
 package io.skep.swarm.health;
 
-import io.skep.swarm.engineapi.document.TaskCause;
-import java.util.Optional;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.engineapi.document.TaskCause;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -25,7 +25,8 @@ public record SubnetUsage(String network, String subnet, long used, long capacit
     }
 
     /** Computes how full each IPv4 subnet in the swarm is, from the addresses assigned to services and tasks. */
-    public static List<SubnetUsage> count(List<SwarmNetwork> networks, List<SwarmService> services, List<SwarmTask> tasks) {
+    public static List<SubnetUsage> count(
+            List<SwarmNetwork> networks, List<SwarmService> services, List<SwarmTask> tasks) {
         List<SubnetUsage> usages = new ArrayList<>();
         for (SwarmNetwork network : networks) {
             for (String subnet : network.isSwarmScoped() ? network.subnets() : List.<String>of()) {

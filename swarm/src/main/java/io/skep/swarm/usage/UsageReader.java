@@ -62,10 +62,10 @@ public final class UsageReader {
                         || selection.isEmpty()
                         || reader.hostOf(node).filter(filter.hosts()::contains).isPresent())
                 .toList();
-        return new SwarmUsage(FanOut.map(nodes, node -> reader.measure(node, byNode.getOrDefault(node.id(), List.of())))
-                .stream()
-                .sorted(Comparator.comparing(SwarmUsage.Node::name))
-                .toList());
+        return new SwarmUsage(
+                FanOut.map(nodes, node -> reader.measure(node, byNode.getOrDefault(node.id(), List.of()))).stream()
+                        .sorted(Comparator.comparing(SwarmUsage.Node::name))
+                        .toList());
     }
 
     private SwarmTask taskOf(TaskInfo task) {
@@ -123,7 +123,7 @@ public final class UsageReader {
 
     private Optional<Usage> usageOf(TaskInfo task, Optional<ContainerSample> before, Optional<ContainerSample> after) {
         TaskTemplate template = taskOf(task).template();
-        return before.flatMap(first -> after.map(last ->
-                new Usage(last.cpusSince(first), template.cpuLimit() / NANO_CPUS, last.memory(), template.memoryLimit())));
+        return before.flatMap(first -> after.map(last -> new Usage(
+                last.cpusSince(first), template.cpuLimit() / NANO_CPUS, last.memory(), template.memoryLimit())));
     }
 }

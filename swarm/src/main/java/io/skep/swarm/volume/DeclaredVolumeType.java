@@ -236,12 +236,11 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         } else if (!place.isInterruptible()) {
             return Stream.of(place.labelling(context, implied.get().name()));
         }
-        Stream<Step> installs = VolumeRoutes.of(context)
-                .groupOf(step.address()).legs().stream()
-                        .filter(leg -> leg.moves() && leg.to().equals(place.host()))
-                        .flatMap(leg -> Stream.concat(leg.from().stream(), Stream.of(leg.to())))
-                        .distinct()
-                        .flatMap(host -> moveSetup.steps(step.address(), host).stream());
+        Stream<Step> installs = VolumeRoutes.of(context).groupOf(step.address()).legs().stream()
+                .filter(leg -> leg.moves() && leg.to().equals(place.host()))
+                .flatMap(leg -> Stream.concat(leg.from().stream(), Stream.of(leg.to())))
+                .distinct()
+                .flatMap(host -> moveSetup.steps(step.address(), host).stream());
         return Stream.concat(installs, Stream.of(step));
     }
 

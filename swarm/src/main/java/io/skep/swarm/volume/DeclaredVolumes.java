@@ -1,7 +1,5 @@
 package io.skep.swarm.volume;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Resource;
@@ -27,7 +25,9 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -62,7 +62,8 @@ public final class DeclaredVolumes {
             for (Resource service : services) {
                 ServiceSpec fields = ServiceSpec.of(service.spec());
                 Set.copyOf(LocalVolumeSpec.mountedBy(fields))
-                        .forEach(name -> byVolume.computeIfAbsent(name, _ -> new ArrayList<>()).add(service));
+                        .forEach(name -> byVolume.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(service));
                 names.addAll(LocalVolumes.of(fields).names());
                 allKnown &= LocalVolumeSpec.unknownSources(fields).isEmpty();
             }

@@ -1,6 +1,5 @@
 package io.skep.swarm.volume;
 
-import java.util.HashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
@@ -23,6 +22,7 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.copy.VolumeCopy;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,17 +76,21 @@ final class VolumeRoutes {
     private record OfPlan(VolumeRoutes routes) {}
 
     static VolumeRoutes of(PlanContext context) {
-        return context.once(OfPlan.class, () -> new OfPlan(new VolumeRoutes(context))).routes();
+        return context.once(OfPlan.class, () -> new OfPlan(new VolumeRoutes(context)))
+                .routes();
     }
 
     private VolumeRoutes(PlanContext context) {
         this.context = context;
         this.survey = VolumeSurvey.of(context);
         this.desired = LocalVolumeSpec.desired(context);
-        desired.forEach((volume, spec) -> volumesByName.computeIfAbsent(spec.name(), _ -> new TreeMap<>()).put(volume, spec));
+        desired.forEach((volume, spec) ->
+                volumesByName.computeIfAbsent(spec.name(), _ -> new TreeMap<>()).put(volume, spec));
         for (Address service : context.addresses(Kinds.SERVICE)) {
             LocalVolumeSpec.mountedBy(running(context, service))
-                    .forEach(name -> usersByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(service));
+                    .forEach(name -> usersByName
+                            .computeIfAbsent(name, _ -> new ArrayList<>())
+                            .add(service));
         }
         List<String> canaries = SwarmSpec.desired(context).upgrade().canary();
         // The order in which the disruption rules take hosts out of service. False sorts first, so hosts that keep a

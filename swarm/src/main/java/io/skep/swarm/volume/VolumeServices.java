@@ -1,8 +1,5 @@
 package io.skep.swarm.volume;
 
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.HashMap;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -21,11 +18,14 @@ import io.skep.swarm.service.placement.SwarmSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Refuses a plan after which a service could not run with its declared volume, or would find it empty. */
 final class VolumeServices {
@@ -36,8 +36,10 @@ final class VolumeServices {
             PlanContext context, VolumeRoutes routes, SortedMap<Address, LocalVolumeSpec> desired) {
         List<Diagnostic> found = new ArrayList<>();
         Map<String, SortedMap<Address, LocalVolumeSpec>> byName = new HashMap<>();
-        desired.forEach((volume, spec) -> Stream.concat(Stream.of(spec), LocalVolumeSpec.before(context, volume).stream())
-                .forEach(named -> byName.computeIfAbsent(named.name(), _ -> new TreeMap<>()).put(volume, spec)));
+        desired.forEach((volume, spec) -> Stream.concat(
+                        Stream.of(spec), LocalVolumeSpec.before(context, volume).stream())
+                .forEach(named -> byName.computeIfAbsent(named.name(), _ -> new TreeMap<>())
+                        .put(volume, spec)));
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
             ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
             SortedMap<Address, LocalVolumeSpec> used = new TreeMap<>();

@@ -2,10 +2,10 @@ package io.skep.swarm.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
+import io.skep.swarm.network.SubnetUsage;
 import io.skep.swarm.network.SwarmNetwork;
 import java.time.Instant;
 import java.util.List;

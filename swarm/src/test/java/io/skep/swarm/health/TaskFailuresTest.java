@@ -30,7 +30,8 @@ class TaskFailuresTest {
                 task(0, 2, "failed").put("Slot", 2),
                 task(2, 2, "running").put("Slot", 2));
 
-        assertThat(afterPowerCut).isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ false, /* finished= */ false));
+        assertThat(afterPowerCut)
+                .isEqualTo(new TaskFailures(2, "exit at 2", /* repeated= */ false, /* finished= */ false));
     }
 
     @Test

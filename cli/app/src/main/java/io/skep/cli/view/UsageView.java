@@ -1,13 +1,13 @@
 package io.skep.cli.view;
 
-import java.math.RoundingMode;
-import java.math.BigDecimal;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.Table;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.usage.SwarmUsage;
 import io.skep.swarm.usage.Usage;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -87,7 +87,8 @@ public record UsageView(SwarmUsage swarm) {
     private static String memory(Optional<Usage> measured) {
         return measured.map(usage -> Wording.memory(usage.memory())
                         + (usage.memoryLimit() > 0
-                                ? " / " + Wording.memory(usage.memoryLimit()) + " (" + percent(usage.memoryShare()) + ")"
+                                ? " / " + Wording.memory(usage.memoryLimit()) + " (" + percent(usage.memoryShare())
+                                        + ")"
                                 : ""))
                 .orElse(UNKNOWN);
     }
@@ -100,14 +101,20 @@ public record UsageView(SwarmUsage swarm) {
     public String json() {
         return JsonWriter.toJson(JsonWriter.object()
                 .with("format_version", "1.0")
-                .withEach("services", swarm.services(), service -> JsonWriter.object()
-                        .with("name", service.name())
-                        .with("usage", service.usage().map(UsageView::usageJson))
-                        .withEach("tasks", service.tasks(), UsageView::taskJson))
-                .withEach("hosts", swarm.nodes(), node -> JsonWriter.object()
-                        .with("name", node.name())
-                        .with("usage", node.usage().map(UsageView::usageJson))
-                        .with("error", node.error())));
+                .withEach(
+                        "services",
+                        swarm.services(),
+                        service -> JsonWriter.object()
+                                .with("name", service.name())
+                                .with("usage", service.usage().map(UsageView::usageJson))
+                                .withEach("tasks", service.tasks(), UsageView::taskJson))
+                .withEach(
+                        "hosts",
+                        swarm.nodes(),
+                        node -> JsonWriter.object()
+                                .with("name", node.name())
+                                .with("usage", node.usage().map(UsageView::usageJson))
+                                .with("error", node.error())));
     }
 
     private static JsonWriter.Fields taskJson(SwarmUsage.Task task) {

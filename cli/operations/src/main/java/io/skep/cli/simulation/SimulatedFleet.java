@@ -417,7 +417,8 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
 
     /** Persists a host after a change. */
     void persist(SimulatedHost host) {
-        store.putAll(() -> host.computer().takeChanges(COMPUTER_KEY_PREFIX + host.machine().number()));
+        store.putAll(() ->
+                host.computer().takeChanges(COMPUTER_KEY_PREFIX + host.machine().number()));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.skep.cli.simulation;
 
-import java.util.SequencedMap;
-import java.util.Optional;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.simulated.SimulationStore;
 import java.io.FileOutputStream;
@@ -11,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;

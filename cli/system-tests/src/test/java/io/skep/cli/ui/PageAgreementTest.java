@@ -78,8 +78,12 @@ class PageAgreementTest {
 
     @Test
     void a_release_that_finds_no_node_shows_the_image_that_serves() throws Exception {
-        writeCompose("1.6", "update_config: { order: start-first, failure_action: pause }, resources: { reservations: { memory: 900g } }");
-        assertThat(ui.skep.run("apply", "-auto-approve", "-accept=no-suitable-node").exit())
+        writeCompose(
+                "1.6",
+                "update_config: { order: start-first, failure_action: pause }, resources: { reservations: { memory: 900g } }");
+        assertThat(ui.skep
+                        .run("apply", "-auto-approve", "-accept=no-suitable-node")
+                        .exit())
                 .isEqualTo(11);
 
         JsonNode fleet = await("shop_web", service -> service.path("releases").size() == 2);
@@ -101,11 +105,14 @@ class PageAgreementTest {
                 "shop_web",
                 service -> service.at("/releases/0/standing").asString("").equals("held")
                         && service.path("images").toString().equals("[\"web:1.5\"]"));
-        JsonNode extras = ui.await("api/extras/shop_web", read -> read.at("/value/releases").size() == 2);
+        JsonNode extras = ui.await(
+                "api/extras/shop_web", read -> read.at("/value/releases").size() == 2);
 
         assertThat(status()).contains("The stack shop is rolled back");
         assertThat(titlesOf(fleet, "shop_web")).containsExactly("The stack shop is rolled back");
-        assertThat(extras.at("/value/releases").valueStream().map(release -> release.path("image").asString()))
+        assertThat(extras.at("/value/releases")
+                        .valueStream()
+                        .map(release -> release.path("image").asString()))
                 .containsExactly("web:1.6", "web:1.5");
         assertThat(extras.at("/value/usage/0/usage/memory").asLong()).isEqualTo(32 << 20);
     }
@@ -121,7 +128,8 @@ class PageAgreementTest {
                         && service.path("tone").asString().equals("error"));
 
         assertThat(summary(fleet, "shop_db")).isEqualTo("0 down error [\"db:1\"]");
-        assertThat(fleet.path("services").valueStream()).noneMatch(service -> service.path("tone").asString().equals("ok"));
+        assertThat(fleet.path("services").valueStream())
+                .noneMatch(service -> service.path("tone").asString().equals("ok"));
     }
 
     @Test
@@ -151,7 +159,8 @@ class PageAgreementTest {
     }
 
     private JsonNode await(String service, Predicate<JsonNode> condition) throws IOException, InterruptedException {
-        return ui.awaitFleet(fleet -> fleet.path("operation").isNull() && condition.test(named(fleet, "services", service)));
+        return ui.awaitFleet(
+                fleet -> fleet.path("operation").isNull() && condition.test(named(fleet, "services", service)));
     }
 
     private static JsonNode named(JsonNode fleet, String list, String name) {
@@ -171,7 +180,9 @@ class PageAgreementTest {
     private static List<String> titlesOf(JsonNode fleet, String service) {
         return fleet.path("problems")
                 .valueStream()
-                .filter(problem -> problem.path("services").valueStream().anyMatch(name -> name.asString().equals(service)))
+                .filter(problem -> problem.path("services")
+                        .valueStream()
+                        .anyMatch(name -> name.asString().equals(service)))
                 .map(problem -> problem.path("title").asString())
                 .toList();
     }

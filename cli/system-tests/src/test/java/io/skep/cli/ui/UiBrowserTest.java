@@ -4,12 +4,12 @@ import static io.skep.cli.ui.ServedFleet.CANARY;
 import static io.skep.cli.ui.ServedFleet.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import io.skep.plans.simulated.Fate;
 import io.skep.plans.testing.Await;
 import io.skep.swarm.engineapi.EngineJson;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -145,8 +145,10 @@ class UiBrowserTest {
         browser.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", 360, "height", 740, "deviceScaleFactor", 1, "mobile", true));
-        assertThat(browser.executeScript("return [...document.querySelectorAll('.table')]"
-                        + ".filter((table) => table.scrollWidth > table.clientWidth).map((table) => table.dataset.key)"))
+        assertThat(
+                        browser.executeScript(
+                                "return [...document.querySelectorAll('.table')]"
+                                        + ".filter((table) => table.scrollWidth > table.clientWidth).map((table) => table.dataset.key)"))
                 .isEqualTo(List.of());
         browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
     }

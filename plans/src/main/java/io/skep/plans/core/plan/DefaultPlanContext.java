@@ -1,6 +1,5 @@
 package io.skep.plans.core.plan;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.skep.plans.apply.RefreshCache;
 import io.skep.plans.core.deferral.SilentHosts;
 import io.skep.plans.core.diff.IgnoreChanges;
@@ -40,6 +39,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**

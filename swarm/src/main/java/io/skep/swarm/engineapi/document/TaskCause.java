@@ -56,7 +56,8 @@ public sealed interface TaskCause {
     static Optional<TaskCause> ofContainer(SwarmTask task, JsonNode container) {
         JsonNode state = container.path("State");
         if (state.path("OOMKilled").asBoolean(false)) {
-            return Optional.of(new OutOfMemory(task.template().memoryLimit(), state.path("ExitCode").asLong(0)));
+            return Optional.of(new OutOfMemory(
+                    task.template().memoryLimit(), state.path("ExitCode").asLong(0)));
         }
         // The engine calls every stopped container with a health check unhealthy, so only the failed checks tell.
         long retries = container.at("/Config/Healthcheck/Retries").asLong(0);
@@ -65,11 +66,7 @@ public sealed interface TaskCause {
             JsonNode last = checks.path(checks.size() - 1);
             return Optional.of(new Unhealthy(
                     last.path("ExitCode").asLong(0),
-                    last.path("Output")
-                            .asString("")
-                            .strip()
-                            .lines()
-                            .reduce("", (_, line) -> line)));
+                    last.path("Output").asString("").strip().lines().reduce("", (_, line) -> line)));
         }
         return task.isComplete() ? Optional.of(new Finished()) : Optional.empty();
     }

@@ -1,9 +1,5 @@
 package io.skep.swarm.service.block;
 
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Map;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.trigger.Trigger;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -21,12 +17,15 @@ import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.warning.ServiceWarnings;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -97,7 +96,12 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
             Map<String, Set<Address>> byName = servicesByName();
             byPurpose.forEach((purpose, upstream) -> hostNameOf(upstream)
                     .ifPresent(name -> checkName(
-                            service, purpose, name, byName.getOrDefault(name, Set.of()).stream().map(resources::get).toList())));
+                            service,
+                            purpose,
+                            name,
+                            byName.getOrDefault(name, Set.of()).stream()
+                                    .map(resources::get)
+                                    .toList())));
         }
     }
 
@@ -108,7 +112,8 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
             Stream<String> aliases = ServiceSpec.of(service.spec()).attachments().stream()
                     .flatMap(attachment -> attachment.aliases().known().stream());
             Stream.concat(Stream.of(nameOf(service)), aliases)
-                    .forEach(name -> byName.computeIfAbsent(name, _ -> new TreeSet<>()).add(service.address()));
+                    .forEach(name ->
+                            byName.computeIfAbsent(name, _ -> new TreeSet<>()).add(service.address()));
         }
         return byName;
     }
@@ -162,7 +167,11 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
             diagnostics.add(ServiceWarnings.UPSTREAM_UNREACHABLE
                     .about(client.address(), subject + ", but no service of this topology has that name.")
                     .withHint("Write a reference, as in service.NAME or stack.NAME.services.KEY.")
-                    .suggesting(name, ServiceBlock.services(resources).values().stream().map(Upstreams::nameOf).toList()));
+                    .suggesting(
+                            name,
+                            ServiceBlock.services(resources).values().stream()
+                                    .map(Upstreams::nameOf)
+                                    .toList()));
         }
     }
 

@@ -2,7 +2,6 @@ package io.skep.swarm.service.rollout;
 
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
-import io.skep.swarm.service.task.TaskCauses;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -13,6 +12,7 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.JobRun;
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.swarm.service.task.TaskOutput;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,10 +102,7 @@ public final class RolloutFailure {
 
     private static Optional<String> lastTaskError(EngineReader manager, String name)
             throws RemoteException, InterruptedException {
-        return lastTask(
-                        manager,
-                        SwarmService.named(manager, name),
-                        SwarmTask::hasFailed)
+        return lastTask(manager, SwarmService.named(manager, name), SwarmTask::hasFailed)
                 .map(SwarmTask::error);
     }
 
@@ -117,7 +114,8 @@ public final class RolloutFailure {
         return new TaskCauses()
                 .explain(context, manager, tasks).stream()
                         .filter(task -> !task.reason().equals(task.error()))
-                        .map(task -> (task.hasEnded() ? ". A task has ended: " : ". A task cannot start: ") + task.reason())
+                        .map(task ->
+                                (task.hasEnded() ? ". A task has ended: " : ". A task cannot start: ") + task.reason())
                         .distinct()
                         .collect(Collectors.joining());
     }
@@ -136,5 +134,4 @@ public final class RolloutFailure {
         lines.forEach(line -> output.add("| " + line));
         return output;
     }
-
 }

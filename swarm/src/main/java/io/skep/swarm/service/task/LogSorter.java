@@ -66,7 +66,8 @@ final class LogSorter implements AutoCloseable {
     /** Passes on the lines and forgets them. Returns whether there were any. */
     boolean drainTo(Consumer<LogEntry> consumer) {
         List<Iterator<LogEntry>> runs = new ArrayList<>();
-        files.forEach(file -> runs.add(Format.JSON.readerFor(LogEntry.class).readValues(Channels.newInputStream(file))));
+        files.forEach(
+                file -> runs.add(Format.JSON.readerFor(LogEntry.class).readValues(Channels.newInputStream(file))));
         runs.add(takeSorted().iterator());
         PriorityQueue<Head> heads = new PriorityQueue<>(
                 Comparator.comparing((Head head) -> head.entry().at()).thenComparingInt(Head::run));

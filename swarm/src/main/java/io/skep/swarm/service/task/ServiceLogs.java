@@ -1,7 +1,5 @@
 package io.skep.swarm.service.task;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
@@ -17,8 +15,10 @@ import io.skep.swarm.service.task.LogParser.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,7 +50,13 @@ final class ServiceLogs {
     private Optional<Instant> newestTimestamp = Optional.empty();
     private int failedAttempts;
 
-    ServiceLogs(ReadContext context, Pace clock, String name, LogRequest request, Map<String, TaskInfo> tasks, LogListener listener) {
+    ServiceLogs(
+            ReadContext context,
+            Pace clock,
+            String name,
+            LogRequest request,
+            Map<String, TaskInfo> tasks,
+            LogListener listener) {
         this.name = name;
         this.tasks = tasks;
         this.context = context;
@@ -104,8 +110,8 @@ final class ServiceLogs {
     private void recordInterruption(String reason) throws RemoteException {
         if (++failedAttempts > MAX_ATTEMPTS) {
             throw new RemoteException(
-                    "The log stream of " + name + " was lost and could not be resumed after "
-                            + MAX_ATTEMPTS + " attempts: " + reason,
+                    "The log stream of " + name + " was lost and could not be resumed after " + MAX_ATTEMPTS
+                            + " attempts: " + reason,
                     true);
         }
         listener.onNotice("the log stream was interrupted: " + reason + ". Reconnecting through any reachable manager");
@@ -137,8 +143,7 @@ final class ServiceLogs {
         }
     }
 
-    private void deliver(
-            LogLine line, EngineReader manager, Map<String, Instant> alreadyDelivered) {
+    private void deliver(LogLine line, EngineReader manager, Map<String, Instant> alreadyDelivered) {
         if (line.timestamp().isEmpty()) {
             if (!isAboutRemovedNodes(line.text(), manager)) {
                 listener.onNotice(explainMissingLines(line.text(), context));

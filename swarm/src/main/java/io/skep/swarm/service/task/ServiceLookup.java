@@ -60,7 +60,8 @@ public record ServiceLookup(List<SwarmService> services) {
     List<SwarmService> ofStack(String argument) {
         return services.stream()
                 .filter(service -> !stackOf(service).isEmpty()
-                        && List.of(stackOf(service), "stack." + stackOf(service)).contains(argument))
+                        && List.of(stackOf(service), "stack." + stackOf(service))
+                                .contains(argument))
                 .toList();
     }
 

@@ -41,7 +41,9 @@ public final class TaskCauses {
         readContainers(
                 context,
                 manager,
-                ended.stream().filter(task -> !byEndedTask.containsKey(task.id())).toList());
+                ended.stream()
+                        .filter(task -> !byEndedTask.containsKey(task.id()))
+                        .toList());
         Map<String, TaskCause> fullNetworks =
                 tasks.stream().anyMatch(SwarmTask::awaitsAllocation) ? findFullNetworks(manager) : Map.of();
         return tasks.stream()
@@ -59,7 +61,8 @@ public final class TaskCauses {
 
     private static List<SwarmTask> newestEnded(List<SwarmTask> tasks) {
         return tasks.stream()
-                .filter(task -> task.hasEndedUnexpectedly() && !task.containerId().isEmpty())
+                .filter(task ->
+                        task.hasEndedUnexpectedly() && !task.containerId().isEmpty())
                 .sorted(Comparator.comparingLong(SwarmTask::version).reversed())
                 .collect(Collectors.groupingBy(SwarmTask::serviceId))
                 .values()
@@ -93,7 +96,8 @@ public final class TaskCauses {
                     .flatMap(container -> TaskCause.ofContainer(task, container));
         } catch (RemoteException e) {
             // The managers' error is shown instead, and a silent host must not hide the other tasks.
-            System.getLogger(TaskCauses.class.getName()).log(System.Logger.Level.DEBUG, "Failed to read a container", e);
+            System.getLogger(TaskCauses.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Failed to read a container", e);
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package io.skep.swarm.stack.convert;
 
-import java.util.LinkedHashMap;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
@@ -27,6 +26,7 @@ import io.skep.swarm.stack.compose.yaml.YamlNode.Entry;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,9 +3,6 @@ package io.skep.swarm.service.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.HashMap;
-import java.util.Set;
-import java.util.OptionalInt;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -18,8 +15,11 @@ import io.skep.swarm.manager.Membership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -150,7 +150,9 @@ class ServiceLogsTest {
     void reports_a_missing_service() {
         swarm.removeByHand("services", service);
 
-        assertThatThrownBy(() -> new MergedLogs(fleet.context, new ScriptedPace(), LogRequest.last(1), new RecordingListener()).stream(List.of("web")))
+        assertThatThrownBy(() -> new MergedLogs(
+                                fleet.context, new ScriptedPace(), LogRequest.last(1), new RecordingListener())
+                        .stream(List.of("web")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("Service web does not exist");
     }

@@ -1,15 +1,5 @@
 package io.skep.cli.command.inspect;
 
-import java.util.OptionalInt;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import io.skep.swarm.manager.HostLookup;
-import io.skep.swarm.service.task.LogEntry;
-import io.skep.swarm.service.task.LogListener;
-import io.skep.swarm.service.task.LogRequest;
-import io.skep.swarm.service.task.MergedLogs;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.report.LinePrinter;
 import io.skep.cli.session.CommandSession;
@@ -20,13 +10,23 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.manager.HostLookup;
+import io.skep.swarm.service.task.LogEntry;
+import io.skep.swarm.service.task.LogListener;
+import io.skep.swarm.service.task.LogRequest;
+import io.skep.swarm.service.task.MergedLogs;
 import java.io.PrintWriter;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -92,7 +92,8 @@ public final class LogsCommand extends TopologyCommand {
         if (start.isPresent() && end.isPresent() && end.get().isBefore(start.get())) {
             throw new UserError("-until=" + until + " is earlier than -since=" + since + ". Swap the two.");
         }
-        boolean onTerminal = skep().context().terminal().apply(/* noColor */ true).interactiveOutput();
+        boolean onTerminal =
+                skep().context().terminal().apply(/* noColor */ true).interactiveOutput();
         boolean limitedByDefault = onTerminal && tail == null && since == null;
         LogRequest request = new LogRequest(
                 follow,
@@ -103,7 +104,8 @@ public final class LogsCommand extends TopologyCommand {
         LogOutput output = new LogOutput(printer(), out(), err(), timestamps, new HashMap<>());
         new MergedLogs(access.readContext(), clock, request, output).stream(services);
         if (limitedByDefault && !follow && output.linesByTask().containsValue(TERMINAL_TAIL)) {
-            output.onNotice("these are the last " + TERMINAL_TAIL + " lines of each task. For more, pass -tail=all or -since");
+            output.onNotice(
+                    "these are the last " + TERMINAL_TAIL + " lines of each task. For more, pass -tail=all or -since");
         }
         return ExitCode.SUCCESS;
     }
@@ -112,7 +114,8 @@ public final class LogsCommand extends TopologyCommand {
         if (tail == null || tail.equals("all")) {
             return OptionalInt.empty();
         } else if (!tail.matches("\\d{1,9}")) {
-            throw new UserError("Invalid value -tail=" + tail + ": expected a number of lines that is not negative, or all.");
+            throw new UserError(
+                    "Invalid value -tail=" + tail + ": expected a number of lines that is not negative, or all.");
         }
         return OptionalInt.of(Integer.parseInt(tail));
     }
@@ -142,8 +145,9 @@ public final class LogsCommand extends TopologyCommand {
 
     /** Parses a timestamp, or a duration before now such as {@code 90s}, {@code 1h30m} or {@code 2d}. */
     private static Instant parseTime(String flag, String value, Instant now) {
-        String invalid = "Invalid value " + flag + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
-                + " or a timestamp, such as 2026-01-31T12:00:00Z.";
+        String invalid =
+                "Invalid value " + flag + "=" + value + ": expected a duration before now, such as 10m, 1h30m or 2d,"
+                        + " or a timestamp, such as 2026-01-31T12:00:00Z.";
         try {
             if (value.contains("T")) {
                 return OffsetDateTime.parse(value).toInstant();

@@ -1,8 +1,5 @@
 package io.skep.cli.command.inspect;
 
-import io.skep.swarm.service.task.TaskCauses;
-import io.skep.swarm.manager.Managers;
-import io.skep.swarm.engineapi.EngineReader;
 import io.skep.cli.operation.SwarmQuery;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.TopologyCommand;
@@ -12,6 +9,9 @@ import io.skep.cli.view.TasksView;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.task.TaskCauses;
 import io.skep.swarm.service.task.TaskFilter;
 import io.skep.swarm.service.task.TaskInfo;
 import io.skep.swarm.service.task.TaskListing;

@@ -44,7 +44,10 @@ final class InitCompose {
             description = "With -compose, create the hosts with a cloud's driver, lab or simulated.")
     private @Nullable String driver;
 
-    @Option(names = "--count", paramLabel = "N", description = "How many hosts -driver creates, up to 1000. Default: 3.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "How many hosts -driver creates, up to 1000. Default: 3.")
     private @Nullable Integer count;
 
     /** Returns whether there is a Compose file. Fails if the options do not fit together. */

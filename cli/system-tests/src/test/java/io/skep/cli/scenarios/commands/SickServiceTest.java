@@ -108,10 +108,13 @@ class SickServiceTest extends FleetFixture {
                 .findFirst()
                 .orElseThrow();
         world.engine("w").tasks().setState(task.id(), (ObjectNode) EngineJson.parse(container));
-        swarm().byHand("tasks", task.id(), json -> json.withObject("/Status")
-                .put("State", state)
-                .put("Timestamp", clock.now().toString())
-                .put("Err", state.equals("failed") ? "task: non-zero exit (137)" : ""));
+        swarm().byHand(
+                        "tasks",
+                        task.id(),
+                        json -> json.withObject("/Status")
+                                .put("State", state)
+                                .put("Timestamp", clock.now().toString())
+                                .put("Err", state.equals("failed") ? "task: non-zero exit (137)" : ""));
         succeed("ps");
     }
 }

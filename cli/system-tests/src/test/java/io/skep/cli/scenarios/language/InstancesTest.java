@@ -50,8 +50,10 @@ class InstancesTest {
     void a_value_that_locals_nest_too_deeply_is_refused() throws IOException {
         String wrap = "[".repeat(125) + "%s" + "]".repeat(125);
         Fleet fleet = new Fleet(directory, "");
-        fleet.edit("swarm {}",
-                "swarm {}\nlocals { inner = " + wrap.formatted("1") + " }\noutput \"o\" { value = " + wrap.formatted("local.inner") + " }\n");
+        fleet.edit(
+                "swarm {}",
+                "swarm {}\nlocals { inner = " + wrap.formatted("1") + " }\noutput \"o\" { value = "
+                        + wrap.formatted("local.inner") + " }\n");
 
         assertThat(fleet.runExpecting(1, "plan")).contains("Value nested too deeply");
     }

@@ -1,23 +1,23 @@
 package io.skep.cli.ui.page;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.skep.plans.resource.Address;
-import io.skep.swarm.service.release.ReleaseState;
-import io.skep.swarm.health.ServiceStatus;
-import io.skep.cli.health.RootCauses;
 import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.health.RootCauses;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.ui.watch.FleetReadings;
 import io.skep.cli.ui.watch.StateReading;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
 import io.skep.provision.problem.Problem;
+import io.skep.swarm.health.ServiceStatus;
+import io.skep.swarm.service.release.ReleaseState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A problem as the page lists it. Problems that differ only in their subject share one row.
@@ -29,7 +29,14 @@ import java.util.stream.Collectors;
  * @param services the services whose views show it
  */
 record ProblemRow(
-        Tone tone, String check, String title, String detail, List<StepRow> steps, String view, List<String> subjects, List<String> services) {
+        Tone tone,
+        String check,
+        String title,
+        String detail,
+        List<StepRow> steps,
+        String view,
+        List<String> subjects,
+        List<String> services) {
 
     private static final int MAX_NAMES = 3;
 
@@ -81,9 +88,14 @@ record ProblemRow(
             return List.of(problem.severity(), problem.message());
         }
         String name = problem.subject().name();
-        return name.isEmpty() || problem.subject().kind() == Problem.SubjectKind.SERVICE || !problem.effects().isEmpty()
+        return name.isEmpty()
+                        || problem.subject().kind() == Problem.SubjectKind.SERVICE
+                        || !problem.effects().isEmpty()
                 ? List.of(problem)
-                : List.of(problem.severity(), problem.check(), problem.description().replace(name, ""));
+                : List.of(
+                        problem.severity(),
+                        problem.check(),
+                        problem.description().replace(name, ""));
     }
 
     /** Returns the services that a problem is about, or that are down because of it. */
@@ -92,10 +104,12 @@ record ProblemRow(
         Stream<ServiceStatus> all = health.inputs().swarm().stream().flatMap(swarm -> swarm.services().stream());
         return switch (problem.subject().kind()) {
             case SERVICE -> Stream.of(id);
-            case SWARM -> all.filter(_ -> health.inputs().swarmError().isPresent()).map(ServiceStatus::name);
+            case SWARM ->
+                all.filter(_ -> health.inputs().swarmError().isPresent()).map(ServiceStatus::name);
             case HOST ->
                 all.filter(service -> health.inputs().swarm().orElseThrow().nodesAwaitedBy(service).stream()
-                                .anyMatch(node -> node.host().map(Address::toString).equals(Optional.of(id))))
+                                .anyMatch(node ->
+                                        node.host().map(Address::toString).equals(Optional.of(id))))
                         .map(ServiceStatus::name);
             case RESOURCE ->
                 ReleaseState.allOf(health.inputs().state()).stream()
@@ -130,7 +144,10 @@ record ProblemRow(
                         .toList(),
                 view(first),
                 group.stream().map(problem -> problem.subject().id()).toList(),
- group.stream().flatMap(problem -> servicesOf(problem, health)).distinct().toList());
+                group.stream()
+                        .flatMap(problem -> servicesOf(problem, health))
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the detail of the first problem, and then the effects of all. */
@@ -143,7 +160,9 @@ record ProblemRow(
                 .toList();
         String effects = Stream.concat(
                         group.stream().flatMap(problem -> problem.effects().stream()),
-                        others.isEmpty() ? Stream.empty() : Stream.of("The same goes for " + Wording.list(others, MAX_NAMES) + "."))
+                        others.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of("The same goes for " + Wording.list(others, MAX_NAMES) + "."))
                 .distinct()
                 .collect(Collectors.joining(" "));
         return detail.isEmpty() || effects.isEmpty()

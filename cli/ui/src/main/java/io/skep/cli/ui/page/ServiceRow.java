@@ -1,9 +1,9 @@
 package io.skep.cli.ui.page;
 
-import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.health.ServiceCondition;
 import io.skep.cli.health.StackRelease;
+import io.skep.cli.health.outage.ProxiedSite;
 import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
@@ -114,7 +114,10 @@ record ServiceRow(
         /** Returns this task as it is once no manager responds. */
         TaskRow outdated(Set<String> stoppedHosts) {
             String known = stoppedHosts.contains(hostId) ? "stopped" : "unknown";
-            return current ? new TaskRow(name, host, hostId, known, Tone.IDLE, /* current= */ true, Optional.empty(), "", image) : this;
+            return current
+                    ? new TaskRow(
+                            name, host, hostId, known, Tone.IDLE, /* current= */ true, Optional.empty(), "", image)
+                    : this;
         }
 
         static TaskRow of(TaskInfo task) {
@@ -141,13 +144,16 @@ record ServiceRow(
             ServiceCondition condition = ServiceCondition.of(service);
             Tone tone = service.isDown() && health.operation().isEmpty()
                     ? Tone.ERROR
-                    : Tone.of(health, Problem.SubjectKind.SERVICE, service.name()).orElseGet(() -> toneOf(condition));
+                    : Tone.of(health, Problem.SubjectKind.SERVICE, service.name())
+                            .orElseGet(() -> toneOf(condition));
             return new Verdict(condition.word(), tone, service.running());
         }
 
         /** Tasks outlive the managers, so the last report tells only that those on stopped hosts have ended. */
         static Verdict withoutManager(ServiceStatus service, List<TaskRow> tasks, Set<String> stoppedHosts) {
-            long stopped = tasks.stream().filter(task -> task.current() && stoppedHosts.contains(task.hostId())).count();
+            long stopped = tasks.stream()
+                    .filter(task -> task.current() && stoppedHosts.contains(task.hostId()))
+                    .count();
             return !service.isJob() && service.desired() > 0 && stopped >= service.running()
                     ? new Verdict(ServiceCondition.DOWN.word(), Tone.ERROR, 0)
                     : new Verdict("unknown", Tone.IDLE, Math.max(0, service.running() - stopped));
@@ -162,11 +168,15 @@ record ServiceRow(
         boolean outdated = health.inputs().swarmError().isPresent();
         Set<String> stoppedHosts = stoppedHosts(health);
         Map<String, List<String>> sites = ProxiedSite.listIn(health.inputs().state()).stream()
-                .collect(Collectors.groupingBy(ProxiedSite::service, Collectors.mapping(ProxiedSite::domain, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        ProxiedSite::service, Collectors.mapping(ProxiedSite::domain, Collectors.toList())));
         Map<String, List<TaskRow>> tasks = swarm.tasks().stream()
                 .filter(task -> !task.isFinished() || task.hasFailed())
-                .collect(
-                        Collectors.groupingBy(TaskInfo::service, Collectors.mapping(task -> outdated ? TaskRow.of(task).outdated(stoppedHosts) : TaskRow.of(task), Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        TaskInfo::service,
+                        Collectors.mapping(
+                                task -> outdated ? TaskRow.of(task).outdated(stoppedHosts) : TaskRow.of(task),
+                                Collectors.toList())));
         Map<ReleaseSubject, List<ReleaseRow>> releases = StackRelease.listIn(
                         health.inputs().state())
                 .stream()
@@ -175,7 +185,8 @@ record ServiceRow(
         return swarm.status().services().stream()
                 .map(service -> {
                     List<TaskRow> own = tasks.getOrDefault(service.name(), List.of());
-                    Verdict verdict = outdated ? Verdict.withoutManager(service, own, stoppedHosts) : Verdict.of(service, health);
+                    Verdict verdict =
+                            outdated ? Verdict.withoutManager(service, own, stoppedHosts) : Verdict.of(service, health);
                     ServiceDetails details =
                             Objects.requireNonNull(swarm.details().get(service.name()));
                     return new ServiceRow(
@@ -187,11 +198,13 @@ record ServiceRow(
                             swarm.ports().getOrDefault(service.name(), List.of()),
                             verdict.running(),
                             service.desired(),
-                            verdict.status(), verdict.tone(),
+                            verdict.status(),
+                            verdict.tone(),
                             service.updateState(),
                             Optional.ofNullable(swarm.rollouts().get(service.name())),
                             service.failures(),
-own, details.stack(),
+                            own,
+                            details.stack(),
                             SettingRow.list(details.attributes(), declared.getOrDefault(service.name(), Entries.NONE)),
                             obstacles(details, swarm.status().nodes()),
                             service.schedule().map(ScheduleRow::of),
@@ -206,7 +219,10 @@ own, details.stack(),
 
     private static Set<String> stoppedHosts(ClusterHealth health) {
         return health.hosts().stream()
-                .filter(host -> health.inputs().cluster().filter(cluster -> cluster.reachability(host.address()).isStopped()).isPresent())
+                .filter(host -> health.inputs()
+                        .cluster()
+                        .filter(cluster -> cluster.reachability(host.address()).isStopped())
+                        .isPresent())
                 .map(host -> host.address().toString())
                 .collect(Collectors.toSet());
     }

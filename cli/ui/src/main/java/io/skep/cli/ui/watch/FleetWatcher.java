@@ -1,7 +1,5 @@
 package io.skep.cli.ui.watch;
 
-import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.service.task.TaskCauses;
 import io.skep.cli.connection.HostConnections;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.SkepCommand;
@@ -18,11 +16,13 @@ import io.skep.plans.core.runtime.EventListener;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.provision.problem.Problem;
 import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.health.SwarmOverview;
 import io.skep.swarm.health.VolumeListing;
+import io.skep.swarm.service.task.TaskCauses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -169,12 +169,14 @@ public final class FleetWatcher implements AutoCloseable {
 
     /** Like {@link #poll}, for a service's logs. Returns empty if the swarm is not known to have that service. */
     public Optional<Reading<LogTail>> pollLogs(String name) {
-        return pollService(logs, name, (stored, service) -> LogTail.read(readContext(stored), clock, name, service.desired()));
+        return pollService(
+                logs, name, (stored, service) -> LogTail.read(readContext(stored), clock, name, service.desired()));
     }
 
     /** Like {@link #pollLogs}, for a service's use of resources and its releases. */
     public Optional<Reading<ServiceExtras>> pollExtras(String name) {
-        return pollService(extras, name, (stored, _) -> ServiceExtras.read(readContext(stored), clock, stored.state(), name));
+        return pollService(
+                extras, name, (stored, _) -> ServiceExtras.read(readContext(stored), clock, stored.state(), name));
     }
 
     private interface ServiceRead<T> {
@@ -193,7 +195,8 @@ public final class FleetWatcher implements AutoCloseable {
                 .findFirst()
                 .map(service -> {
                     StateReading stored = state.latest().value().orElseThrow();
-                    Poller<T> poller = pollers.computeIfAbsent(name, _ -> new Poller<>(intervals.live(), clock, executor));
+                    Poller<T> poller =
+                            pollers.computeIfAbsent(name, _ -> new Poller<>(intervals.live(), clock, executor));
                     poller.poll(() -> read.of(stored, service));
                     return poller.latest();
                 });

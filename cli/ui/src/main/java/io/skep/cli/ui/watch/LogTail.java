@@ -1,19 +1,17 @@
 package io.skep.cli.ui.watch;
 
+import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.service.task.LogEntry;
 import io.skep.swarm.service.task.LogListener;
 import io.skep.swarm.service.task.LogRequest;
 import io.skep.swarm.service.task.MergedLogs;
-import io.skep.plans.apply.Pace;
-import io.skep.plans.apply.ReadContext;
-import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -73,10 +71,7 @@ public record LogTail(List<Line> lines, List<String> notices) {
 
         synchronized LogTail result() {
             return new LogTail(
-                    lines.stream()
-                            .skip(Math.max(0, lines.size() - MAX_LINES))
-                            .toList(),
-                    List.copyOf(notices));
+                    lines.stream().skip(Math.max(0, lines.size() - MAX_LINES)).toList(), List.copyOf(notices));
         }
     }
 }

@@ -1,12 +1,11 @@
 package io.skep.cli.ui.watch;
 
-import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.ReleaseOrigin;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.release.ReleaseList;
 import io.skep.swarm.service.release.ReleaseState;
@@ -49,7 +48,8 @@ public record ServiceExtras(List<TaskUsage> usage, List<PastRelease> releases) {
         return new ServiceExtras(
                 usage.services().stream()
                         .flatMap(measured -> measured.tasks().stream())
-                        .map(task -> new TaskUsage(task.info().name(), task.info().hostName(), task.usage()))
+                        .map(task ->
+                                new TaskUsage(task.info().name(), task.info().hostName(), task.usage()))
                         .toList(),
                 ReleaseList.read(context, stacks).stream()
                         .flatMap(list -> list.entries().stream())

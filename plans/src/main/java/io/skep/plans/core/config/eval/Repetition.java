@@ -1,7 +1,7 @@
 package io.skep.plans.core.config.eval;
 
-import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.EvaluationStatus;
+import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.Unresolved;
