@@ -23,7 +23,7 @@ import io.skep.provision.setting.kind.FileSetting;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.warning.SettingWarnings;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -103,8 +103,8 @@ public final class HostSettings {
 
     private Topology expand(List<Resource> settings) {
         settings.forEach(setting -> resources.remove(setting.address()));
-        Map<Resource, List<Candidate>> selections = selectHosts(settings);
-        settings.forEach(setting -> addInstances(setting, selections.getOrDefault(setting, List.of())));
+        Map<Address, List<Candidate>> selections = selectHosts(settings);
+        settings.forEach(setting -> addInstances(setting, selections.getOrDefault(setting.address(), List.of())));
         resources.replaceAll(
                 (address, resource) -> resource.dependencies().stream().noneMatch(instances::containsKey)
                         ? resource
@@ -113,8 +113,8 @@ public final class HostSettings {
     }
 
     /** Returns the hosts of each setting, or none at all if that would make too many instances. */
-    private Map<Resource, List<Candidate>> selectHosts(List<Resource> settings) {
-        Map<Resource, List<Candidate>> selections = new IdentityHashMap<>();
+    private Map<Address, List<Candidate>> selectHosts(List<Resource> settings) {
+        Map<Address, List<Candidate>> selections = new HashMap<>();
         long count = 0;
         for (Resource setting : settings) {
             List<Candidate> selected = ResticSettings.installsRestic(setting.address())
@@ -123,7 +123,7 @@ public final class HostSettings {
                             .hosts()
                             .map(hosts::matching)
                             .orElse(hosts.all());
-            selections.put(setting, selected);
+            selections.put(setting.address(), selected);
             count += selected.size();
             if (count > Topology.MAX_INSTANCES) {
                 diagnostics.add(Diagnostic.error(

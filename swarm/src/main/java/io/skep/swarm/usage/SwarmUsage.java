@@ -9,10 +9,12 @@ import java.util.stream.Collectors;
 /** What the nodes of a swarm and their running tasks use, sorted by name. */
 public record SwarmUsage(List<Node> nodes) {
 
-    /** @param usage empty if the task's container was not measured */
+    /** A running task. Its usage is empty if its container was not measured. */
     public record Task(TaskInfo info, Optional<Usage> usage) {}
 
     /**
+     * A node and its running tasks.
+     *
      * @param name the name of the node's host, or its hostname if skep does not manage it
      * @param usage that of the whole host; empty if it was not measured
      * @param error why the node was not measured, or an empty string

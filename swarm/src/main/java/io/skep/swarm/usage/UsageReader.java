@@ -60,7 +60,9 @@ public final class UsageReader {
         List<NodeView> nodes = manager.nodes().stream()
                 .filter(node -> byNode.containsKey(node.id())
                         || selection.isEmpty()
-                        || reader.hostOf(node).filter(filter.hosts()::contains).isPresent())
+                        || reader.hostOf(node)
+                                .filter(host -> filter.hosts().contains(host))
+                                .isPresent())
                 .toList();
         return new SwarmUsage(
                 FanOut.map(nodes, node -> reader.measure(node, byNode.getOrDefault(node.id(), List.of()))).stream()

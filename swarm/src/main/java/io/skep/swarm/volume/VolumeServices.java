@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,7 +43,7 @@ final class VolumeServices {
                         .put(volume, spec)));
         for (Address address : context.desiredAddresses(Kinds.SERVICE)) {
             ServiceSpec service = ServiceSpec.of(context.spec(address).orElse(Entries.NONE));
-            SortedMap<Address, LocalVolumeSpec> used = new TreeMap<>();
+            NavigableMap<Address, LocalVolumeSpec> used = new TreeMap<>();
             Stream.of(service, VolumeRoutes.running(context, address))
                     .flatMap(version -> LocalVolumeSpec.mountedBy(version).stream())
                     .flatMap(name -> Stream.ofNullable(byName.get(name)))

@@ -25,7 +25,7 @@ public sealed interface TaskCause {
         }
     }
 
-    /** @param output what the last check printed, on one line */
+    /** Swarm has stopped the task for its health check. {@code output} is the last line that the check printed. */
     record Unhealthy(long exitCode, String output) implements TaskCause {
         @Override
         public String describe() {

@@ -100,7 +100,7 @@ record Upstreams(SortedMap<Address, Resource> resources, Diagnostics diagnostics
                             purpose,
                             name,
                             byName.getOrDefault(name, Set.of()).stream()
-                                    .map(resources::get)
+                                    .map(candidate -> Objects.requireNonNull(resources.get(candidate)))
                                     .toList())));
         }
     }

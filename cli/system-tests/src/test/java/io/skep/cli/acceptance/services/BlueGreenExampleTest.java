@@ -91,7 +91,7 @@ class BlueGreenExampleTest {
             traffic.awaitReplies();
 
             assertThat(refused.exitCode()).as(refused.text()).isEqualTo(10);
-            assertThat(refused.text()).contains("exited with status 0", "refuses green, which has no healthy task");
+            assertThat(refused.text()).contains("stopped as unhealthy", "refuses green, which has no healthy task");
             assertThat(traffic.changes()).containsExactly("blue, release 3");
         }
     }

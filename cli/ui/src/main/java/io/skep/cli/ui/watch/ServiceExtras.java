@@ -20,7 +20,7 @@ import java.util.Optional;
 /** What the page reads only for the service whose view is open, because it takes further requests. */
 public record ServiceExtras(List<TaskUsage> usage, List<PastRelease> releases) {
 
-    /** @param usage empty if the task was not measured */
+    /** A running task. Its usage is empty if it was not measured. */
     public record TaskUsage(String task, String host, Optional<Usage> usage) {}
 
     /** A release of the service or of its stack, with the service's image. */
