@@ -24,11 +24,11 @@ esac
 skep_cache=$skep_installation/cache/$skep_cache.aot
 [ -r "$skep_cache" ] || skep_cache=
 
-# Only the optimizing compiler uses the processor's instructions for ciphers and digests. Commands that can send much data,
-# or that store the digests of secrets, get it for those classes: no other method reaches its thresholds. See docs/decisions/language.md.
+# Only the optimizing compiler uses the processor's instructions for ciphers and digests. Commands that can send much data
+# get it for those classes: no other method reaches its thresholds. See docs/decisions/language.md.
 skep_compiler=-XX:TieredStopAtLevel=1
 case " $* " in
-*' apply '* | *' rehearse '* | *' scp '* | *' forward '* | *' volume '* | *' swarm '* | *' bundle '* | *'-out'[=\ ]*)
+*' apply '* | *' rehearse '* | *' scp '* | *' forward '* | *' volume '* | *' swarm '* | *' bundle '*)
     skep_compiler=-XX:CompileCommand=quiet
     for skep_name in Calls VirtualCalls InlinedCalls Branches Checkcasts; do
         skep_compiler="$skep_compiler -XX:-C1Profile$skep_name"
