@@ -217,11 +217,19 @@ final class RestoreDiagnostics {
 
     private static Diagnostic lostForGood(String detail, Address volume, PlanContext context) {
         List<Snapshot> snapshots = VolumeSurvey.of(context).ownSnapshots(volume);
-        String advice = "Unless the host can be brought back, start with an empty volume."
+        List<NextStep> steps = new ArrayList<>();
+        // A restore cannot give up a host. With -lost, the plan that starts the volume empty names its old copy.
+        if (lostHolder(context, volume).isEmpty()) {
+            steps.add(NextStep.manual("If `skep volume list` shows an old copy of it, bring that back with"
+                    + " `skep volume restore` and -copy. It lacks the later writes."));
+        }
+        String advice = "Unless the data can be brought back, start with an empty volume."
                 + describeEmptyStarts(context, volume)
                 + (snapshots.isEmpty() ? "" : " `skep volume restore` with -snapshot can then fill it.");
+        steps.add(NextStep.manual(advice));
+        steps.add(startEmpty(context, volume));
         return Diagnostic.error("Volume is lost", detail + Snapshot.describePassedOver(snapshots))
-                .with(NextStep.manual(advice), startEmpty(context, volume));
+                .with(steps.toArray(NextStep[]::new));
     }
 
     /** Returns the command that starts a volume empty. It repeats the flags that give up this plan's hosts. */

@@ -174,7 +174,10 @@ public record StatusView(ClusterReading cluster, ClusterHealth health) {
             lines.add("Down: " + String.join(", ", down) + ".");
         }
         if (!running.isEmpty() && (!lines.isEmpty() || health.hasErrors())) {
-            lines.add((down.isEmpty() ? "No service is down. Running: " : "Still running: ")
+            // A service that was scaled to zero does not count as down, but the claim would mislead.
+            boolean allRun = services.stream()
+                    .allMatch(service -> service.isJob() || service.schedule().isPresent() || service.running() > 0);
+            lines.add((allRun ? "No service is down. Running: " : "Still running: ")
                     + Wording.list(running, MAX_RUNNING_NAMES) + ".");
         }
         return String.join("\n", lines);

@@ -9,6 +9,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +61,9 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
         VolumeLocation location = find(context);
         VolumeOutputs stored = VolumeOutputs.of(context.outputs(address));
         VolumeGate gate = new VolumeGate(context, List.of(name), Math.max(location.generation(), stored.generation()));
-        List<VolumeCopy> inUse = Stream.concat(location.newest().stream(), Stream.of(revived))
+        Optional<VolumeCopy> inTheWay = checkMove(context);
+        List<VolumeCopy> inUse = Stream.of(location.newest(), Optional.of(revived), inTheWay)
+                .flatMap(Optional::stream)
                 .distinct()
                 .toList();
         for (VolumeCopy each : inUse) {
@@ -69,6 +72,9 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
         }
         try {
             gate.close(inUse);
+            if (inTheWay.isPresent()) {
+                inTheWay.get().retire(context);
+            }
             revived.run(context, "revive", copy, gate.nextGeneration(), stored.series() == 0 ? "" : stored.series());
         } catch (RemoteException | InterruptedException failure) {
             if (location.isActive()) {
@@ -76,6 +82,24 @@ public record RestoreOldCopy(Address address, Address host, String name, Address
             }
             throw failure;
         }
+    }
+
+    /**
+     * Fails if the copy could not move on to the volume's host, while the services still run. Returns that host's
+     * volume if it has files that skep does not know, as when Docker has made a deleted volume again.
+     */
+    private Optional<VolumeCopy> checkMove(ApplyContext context) throws RemoteException, InterruptedException {
+        if (host.equals(copyHost)) {
+            return Optional.empty();
+        }
+        VolumeCopy source = VolumeCopy.on(context, copyHost, copy);
+        VolumeCopy target = VolumeCopy.on(context, host, name);
+        VolumeCopy.Answer space = target.measure(context);
+        if (space.otherDriver().isPresent()) {
+            throw VolumeTransfer.occupied(target);
+        }
+        VolumeTransfer.requireSpace(source, source.measure(context).size(), target, space);
+        return space.isOccupied() ? Optional.of(target) : Optional.empty();
     }
 
     private static void requireRoom(ApplyContext context, VolumeCopy copy)

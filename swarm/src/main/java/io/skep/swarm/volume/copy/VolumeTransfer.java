@@ -71,18 +71,9 @@ final class VolumeTransfer {
     void copyAhead() throws RemoteException, InterruptedException {
         VolumeCopy.Answer space = target.measure(context);
         if (space.isOccupied()) {
-            throw new RemoteException(
-                            target.host().label() + " already has a volume named " + target.name()
-                                    + " that skep did not create",
-                            false)
-                    .advising(NextStep.manual("Save what you need from it, and remove it with `docker volume rm`."));
-        } else if (space.number("free") < measured.size()) {
-            throw new RemoteException(
-                            source + " takes " + Wording.bytes(measured.size()) + ", but "
-                                    + target.host().label() + " has " + Wording.bytes(space.number("free")) + " free",
-                            false)
-                    .advising(NextStep.manual("Free space on " + target.host().label() + "."));
+            throw occupied(target);
         }
+        requireSpace(source, measured.size(), target, space);
         boolean resumed = connect();
         context.progress("copying " + Wording.bytes(measured.size()) + " from "
                 + source.host().label() + " to " + target.host().label());
@@ -90,6 +81,25 @@ final class VolumeTransfer {
         send("changes", true);
         send("recent", true);
         target.run(context, "flush");
+    }
+
+    static RemoteException occupied(VolumeCopy target) {
+        return new RemoteException(
+                        target.host().label() + " already has a volume named " + target.name()
+                                + " that skep did not create",
+                        false)
+                .advising(NextStep.manual("Save what you need from it, and remove it with `docker volume rm`."));
+    }
+
+    static void requireSpace(VolumeCopy source, long bytes, VolumeCopy target, VolumeCopy.Answer space)
+            throws RemoteException {
+        if (space.number("free") < bytes) {
+            throw new RemoteException(
+                            source + " takes " + Wording.bytes(bytes) + ", but "
+                                    + target.host().label() + " has " + Wording.bytes(space.number("free")) + " free",
+                            false)
+                    .advising(NextStep.manual("Free space on " + target.host().label() + "."));
+        }
     }
 
     /** Completes the copy, and checks it against the source, which nothing may use any more. */

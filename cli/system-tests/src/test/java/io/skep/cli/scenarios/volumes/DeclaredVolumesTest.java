@@ -220,6 +220,33 @@ class DeclaredVolumesTest extends FleetFixture {
     }
 
     @Test
+    void a_deleted_volume_gets_its_old_copy_although_docker_has_made_it_again() throws IOException {
+        create(TOPOLOGY);
+        run(0, ON_BRAVO, "apply", "-auto-approve");
+        world.deleteDirectory("bravo", "/var/lib/docker/volumes/db");
+        world.write("bravo", DATA, "a new database");
+
+        assertThat(run(REFUSED, ON_BRAVO, "apply", "-auto-approve"))
+                .containsSubsequence("Volume is lost", "shows an old copy of it", "apply -replace=volume.db");
+        run(0, ON_BRAVO, "volume", "restore", "db", "-copy=db.old-1", "-auto-approve");
+
+        assertRunsWithData("bravo", ON_BRAVO);
+        assertThat(world.file("bravo", SimulatedVolumes.dataFile("db.old-1"))).contains("a new database");
+    }
+
+    @Test
+    void status_does_not_say_that_no_service_is_down_beside_one_without_tasks() throws IOException {
+        String topology =
+                TOPOLOGY.replace("  mount {", "  replicas = 0\n  mount {") + "service \"web\" { image = \"nginx:1\" }";
+        run(0, topology, "apply", "-auto-approve");
+        world.deleteDirectory("alpha", "/var/lib/docker/volumes/db");
+
+        assertThat(run(0, topology, "status"))
+                .contains("Volume db is lost", "Still running: web.")
+                .doesNotContain("No service is down");
+    }
+
+    @Test
     void a_host_that_does_not_respond_has_not_lost_its_volume() throws IOException {
         create(TOPOLOGY);
         world.cut("alpha", Duration.ofDays(1));
