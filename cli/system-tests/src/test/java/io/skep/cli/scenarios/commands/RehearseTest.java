@@ -101,7 +101,7 @@ class RehearseTest extends CommandFixture {
         apply(TOPOLOGY);
         edit("replicas = 3", "constraints = [\"node.labels.disk == ssd\"]");
 
-        JsonNode report = report(11);
+        JsonNode report = report(11, "-accept=no-suitable-node");
 
         assertThat(report.path("result").asString()).isEqualTo("failed");
         assertThat(report.at("/failures/0/error").asString()).contains("no suitable node");

@@ -51,7 +51,7 @@ class SwarmOnProviderVmsTest extends ProviderVmsFixture {
     @Test
     void a_successors_hostname_is_not_assumed_to_be_its_hosts_name() throws IOException {
         edit("replicas = 4", "constraints = [\"node.hostname==vm-7\"]");
-        assertThat(succeed("plan")).contains("Tasks will have no node");
+        assertThat(succeed("plan", "-accept=no-suitable-node")).contains("Tasks will have no node");
 
         edit("\"one\"", "\"two\"");
         assertThat(succeed("plan")).doesNotContain("Tasks will have no node");
