@@ -235,6 +235,20 @@ class DeclaredVolumesTest extends FleetFixture {
     }
 
     @Test
+    void an_old_copy_that_does_not_fit_its_volumes_host_stops_no_service() throws IOException {
+        create(TOPOLOGY);
+        run(0, ON_BRAVO, "apply", "-auto-approve");
+        JsonNode task = runningTasks().getFirst();
+        world.fillDisk("bravo", true);
+
+        assertThat(run(6, ON_BRAVO, "volume", "restore", "db", "-copy=db.old-1", "-auto-approve"))
+                .contains("takes 4 B, but bravo has 0 B free");
+
+        assertThat(runningTasks().getFirst().path("ID")).isEqualTo(task.path("ID"));
+        assertThat(world.file("alpha", SimulatedVolumes.dataFile("db.old-1"))).contains("rows");
+    }
+
+    @Test
     void status_does_not_say_that_no_service_is_down_beside_one_without_tasks() throws IOException {
         String topology =
                 TOPOLOGY.replace("  mount {", "  replicas = 0\n  mount {") + "service \"web\" { image = \"nginx:1\" }";
