@@ -8,7 +8,7 @@ public final class SkepVersion {
      * The version number, which must match the POM. It is a constant because finding a resource in the jar takes longer
      * than the rest of {@code skep version}.
      */
-    public static final String NUMBER = "0.7.0";
+    public static final String NUMBER = "0.8.0";
 
     private SkepVersion() {}
 

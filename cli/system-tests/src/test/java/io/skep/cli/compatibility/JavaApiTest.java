@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,23 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A program that was written against the released Java types still compiles and links. */
 class JavaApiTest {
     private static final Map<String, TypeDeclaration> CURRENT_TYPES = new HashMap<>();
-
-    /** The type that the changelog says is gone. */
-    static final String REMOVED_TYPE = "io.skep.cli.simulated.SimulatedSkep$Left";
-
-    /** The former names that the changelog says are gone. */
-    private static final Pattern REMOVED_MEMBER = Pattern.compile(String.join(
-            "|",
-            "\\.Driver: .* (ours|remains|bound|atOnce)\\(",
-            "\\.Site: .* ((say|lines|folder|ownFolder)\\(|of\\(io.skep.plans.apply.(Window|World),)",
-            "\\.SshKey: .* make\\(",
-            "\\.ForeignHost: .* why\\(",
-            "\\.RemoteException: .* (stillOpen|open)\\(",
-            "\\.Attribute: .* (otherwise|meaning)\\(",
-            "\\$Entries: .* learned\\(",
-            "\\.SimulatedSkep: .* type\\(",
-            "\\.SimulatedWorld: .* (mend|spares|look)\\(",
-            "\\.Fate: .* KIND;"));
 
     @ParameterizedTest
     @MethodSource(Release.LATEST)
@@ -60,7 +42,6 @@ class JavaApiTest {
                     .filter(member -> !containsDeclaration(members, forCallers(member)))
                     .forEach(member -> removed.add(type.name() + ": " + member));
         }
-        removed.removeIf(REMOVED_MEMBER.asPredicate());
         assertThat(removed).as("removed or changed").isEmpty();
     }
 
@@ -88,7 +69,6 @@ class JavaApiTest {
     private static Map<String, TypeDeclaration> releasedTypes(Release release) throws IOException {
         Map<String, TypeDeclaration> types = new LinkedHashMap<>();
         TypeDeclaration.parse(release.lines("java-api")).forEach(type -> types.put(type.name(), type));
-        types.remove(REMOVED_TYPE);
         assertThat(types).isNotEmpty();
         return types;
     }

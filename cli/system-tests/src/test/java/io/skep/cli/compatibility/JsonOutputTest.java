@@ -16,10 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JsonOutputTest {
     private static final Pattern COMMAND = Pattern.compile("\\$ skep (.*) # exit (\\d+)");
 
-    /** Keys of a service's stored mark, which the manual never showed. The changelog names `skep releases -json` in their place. */
-    private static final Pattern MOVED_TO_RELEASE_RECORD = Pattern.compile(
-            "\\.resources\\[]\\.\\w+\\.release\\.(number|since|awaited|awaited_ids|lifted|restoring)\\b");
-
     @ParameterizedTest
     @MethodSource(Release.LATEST)
     void commands_keep_their_exit_codes_and_json_keys(Release release, @TempDir Path target) throws Exception {
@@ -37,8 +33,7 @@ class JsonOutputTest {
                 int exit = Integer.parseInt(next.group(2));
                 shape = JsonShape.of(
                         project.expectExit(exit, command.split(" ", -1)).out());
-            } else if (!JsonShape.has(shape, line)
-                    && !MOVED_TO_RELEASE_RECORD.matcher(line).find()) {
+            } else if (!JsonShape.has(shape, line)) {
                 removed.add(command + ": " + line);
             }
         }

@@ -17,12 +17,7 @@ import java.util.TreeSet;
  */
 final class RecordRelease {
     /** The types to record beside those of the previous release. */
-    private static final List<String> NEW_TYPES = List.of(
-            "io.skep.drivers.CapacityReport",
-            "io.skep.drivers.CloudAccount",
-            "io.skep.drivers.DefaultSize",
-            "io.skep.drivers.NewMachine",
-            "io.skep.plans.failure.UserError");
+    private static final List<String> NEW_TYPES = List.of("io.skep.drivers.contract.DriverContract$Killed");
 
     /** The commands whose JSON output is recorded, with any exit code but 0. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(
@@ -36,6 +31,7 @@ final class RecordRelease {
             "output -json",
             "status -json",
             "ps -json",
+            "stats -json",
             "doctor -json",
             "audit -json # exit 1",
             "exec -json -all -- hostname",
@@ -48,6 +44,7 @@ final class RecordRelease {
             "releases -json",
             "rollback -json -auto-approve web",
             "rollback -json -auto-approve -lift web",
+            "rollback -json -auto-approve -to=2 web",
             "volume backup -json db",
             "volume drill -json db",
             "volume list -json",
@@ -104,7 +101,6 @@ final class RecordRelease {
     private static List<String> javaApi(Release previous) throws IOException {
         Set<String> types = new TreeSet<>(NEW_TYPES);
         TypeDeclaration.parse(previous.lines("java-api")).forEach(type -> types.add(type.name()));
-        types.remove(JavaApiTest.REMOVED_TYPE);
         return types.stream()
                 .flatMap(type -> TypeDeclaration.javap(type).stream())
                 .toList();

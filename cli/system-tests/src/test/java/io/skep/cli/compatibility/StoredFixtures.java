@@ -35,7 +35,15 @@ final class StoredFixtures {
               swarm { role = "worker" }
             }
 
-            swarm { autolock = true }
+            swarm {
+              autolock          = true
+              encrypt_data_path = true
+              restrict_ports    = true
+            }
+
+            ssh {
+              rotate { key = 1 }
+            }
 
             package "tools" { names = ["jq"] }
             package "pinned" {
@@ -115,7 +123,9 @@ final class StoredFixtures {
               }
             }
 
-            network "front" {}
+            network "front" {
+              lifecycle { prevent_destroy = true }
+            }
             secret "token" { value = sensitive(file("token.txt")) }
             config "page" { value = file("app/page") }
             image "app" { context = "./app" }
@@ -174,6 +184,12 @@ final class StoredFixtures {
                 ports: ["127.0.0.1:6379:6379"]
                 environment: { PASSWORD: "${CACHE_PASSWORD}" }
                 deploy: { replicas: 2 }
+              uploads:
+                image: nginx:1.27
+                restart: always
+                volumes: ["uploads:/uploads"]
+            volumes:
+              uploads:
             """;
 
     private static final int EXIT_AFTER_SIGKILL = 137;
