@@ -11,8 +11,6 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.readings.RememberingHosts;
-import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.testing.FakePlanContext;
@@ -27,6 +25,7 @@ import io.skep.provision.engine.daemon.check.EngineContents;
 import io.skep.provision.engine.spec.JsonValues;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.fake.FakeHostContext;
+import io.skep.provision.fake.FixedConnectionHosts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -173,17 +172,5 @@ class EngineEffectsTest {
 
     private String daemonJson() {
         return engine.host.file(EngineFiles.DAEMON_JSON).orElseThrow();
-    }
-
-    private record FixedConnectionHosts(Connection connection) implements Hosts {
-        @Override
-        public ReadOnlyConnection connectReadOnly(Address host, Entries outputs) {
-            return connection;
-        }
-
-        @Override
-        public Connection connect(Address host, Entries outputs) {
-            return connection;
-        }
     }
 }

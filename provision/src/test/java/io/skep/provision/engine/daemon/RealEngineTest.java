@@ -3,12 +3,14 @@ package io.skep.provision.engine.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.apply.Hosts;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.log.DebugLog;
+import io.skep.plans.readings.RememberingHosts;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -21,6 +23,7 @@ import io.skep.provision.engine.SmallArchive;
 import io.skep.provision.engine.Specs;
 import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.fake.FakeHostContext;
+import io.skep.provision.fake.FixedConnectionHosts;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
 import io.skep.provision.ssh.TestConnections;
@@ -95,10 +98,17 @@ class RealEngineTest {
         Entries spec = spec(body());
         assertThat(refresh(spec)).isInstanceOf(Observed.Absent.class);
 
+        // The round trips are counted on the connection of an apply, which reads a host's facts once.
+        Address address = ENGINE.host();
+        Hosts apply = new RememberingHosts(new FixedConnectionHosts(context.connect(address)), context::now);
+        FakeHostContext applying =
+                new FakeHostContext(directory).withHost("real", apply.connect(address, Entries.NONE));
         List<DebugLog.Entry> calls = new CopyOnWriteArrayList<>();
         DebugLog.setSink(calls::add);
         try {
-            run(TYPE.createSteps(new Change.Create(ENGINE, spec, false), new FakePlanContext()));
+            for (Step step : TYPE.createSteps(new Change.Create(ENGINE, spec, false), new FakePlanContext())) {
+                step.run(applying);
+            }
         } finally {
             DebugLog.setSink(null);
         }
