@@ -19,21 +19,24 @@ import java.util.stream.Stream;
 record HiddenFiles(String edit, String remedy) {
     private static final Pattern APPEND_ONLY = Pattern.compile("--appendonly\\s+[\"']?yes", Pattern.CASE_INSENSITIVE);
 
-    /** Where the usual images have the files without {@code PGDATA}: up to version 17, and from 18. */
+    /** Where the official images have the files without {@code PGDATA}: up to version 17, and from 18. */
     private static final Pattern DEFAULT_DIRECTORY = Pattern.compile("/var/lib/postgresql/(data|\\d+/docker)");
 
-    /** Finds a {@code PGDATA} that names another directory of the same mount. */
-    static Optional<HiddenFiles> byDirectory(DatabaseService before, DatabaseService after) {
-        if (!after.sharesFiles(Database.POSTGRES, before)) {
-            return Optional.empty();
-        }
-        Optional<String> former = directory(before);
-        Optional<String> next = directory(after);
-        boolean isSame = (former.isPresent() && next.isPresent())
-                ? withinMount(before, former.get()).equals(withinMount(after, next.get()))
-                : (former.isEmpty() || isImplied(before, former.get(), after))
-                        && (next.isEmpty() || isImplied(after, next.get(), before));
-        return isSame
+    /** Returns whether {@code PGDATA} may now name other files of the same volume, which {@link #byDirectory} decides. */
+    static boolean editsDirectory(DatabaseService before, DatabaseService after) {
+        return after.sharesFiles(Database.POSTGRES, before)
+                && !pathInMount(before).equals(pathInMount(after));
+    }
+
+    /** Finds a {@code PGDATA} that names another directory than that of the files, which {@code before} has. */
+    static Optional<HiddenFiles> byDirectory(DatabaseService before, DatabaseService after, DatabaseFiles files) {
+        Optional<String> former = pathInMount(before);
+        Optional<String> next = pathInMount(after);
+        boolean addsTheDefault = former.isEmpty()
+                && next.filter(path -> isDefault(before, path, files)).isPresent();
+        boolean removesTheDefault = next.isEmpty()
+                && former.filter(path -> isDefault(after, path, files)).isPresent();
+        return addsTheDefault || removesTheDefault || !files.initialized()
                 ? Optional.empty()
                 : Optional.of(
                         new HiddenFiles(
@@ -41,21 +44,31 @@ record HiddenFiles(String edit, String remedy) {
                                 "Restore PGDATA as it was. To change it, stop the database, move its files, and then accept this hazard."));
     }
 
-    /** Returns whether a service's {@code PGDATA} names the files that another finds without that variable. */
-    private static boolean isImplied(DatabaseService service, String directory, DatabaseService without) {
-        String target = without.storageOf(Database.POSTGRES).orElseThrow().target();
-        String path = target.replaceFirst("/+$", "") + withinMount(service, directory);
-        return DEFAULT_DIRECTORY.matcher(path).matches() || (path.equals(target) && !path.startsWith("/var/lib/"));
+    /** Returns whether a service that sets no {@code PGDATA} has its files at a path within its mount. */
+    private static boolean isDefault(DatabaseService service, String pathInMount, DatabaseFiles files) {
+        String directory = mountTarget(service) + pathInMount;
+        // Another image, such as Bitnami's, is taken to use the top of its mount.
+        if (!directory.startsWith("/var/lib/")) {
+            return pathInMount.isEmpty();
+        }
+        if (files.versions().isEmpty()) {
+            return DEFAULT_DIRECTORY.matcher(directory).matches();
+        }
+        return files.versions().stream()
+                .map(version -> "/var/lib/postgresql/" + (version.major() < 18 ? "data" : version.major() + "/docker"))
+                .anyMatch(directory::equals);
     }
 
-    private static Optional<String> directory(DatabaseService service) {
-        return Optional.ofNullable(service.env().get("PGDATA")).map(path -> path.replaceFirst("/+$", ""));
+    /** Returns {@code PGDATA} relative to the mount that has the files, or empty if it is not set. */
+    private static Optional<String> pathInMount(DatabaseService service) {
+        String target = mountTarget(service);
+        return Optional.ofNullable(service.env().get("PGDATA"))
+                .map(path -> path.replaceFirst("/+$", ""))
+                .map(path -> (path + "/").startsWith(target + "/") ? path.substring(target.length()) : path);
     }
 
-    private static String withinMount(DatabaseService service, String directory) {
-        String target =
-                service.storageOf(Database.POSTGRES).orElseThrow().target().replaceFirst("/+$", "");
-        return directory.startsWith(target) ? directory.substring(target.length()) : directory;
+    private static String mountTarget(DatabaseService service) {
+        return service.storageOf(Database.POSTGRES).orElseThrow().target().replaceFirst("/+$", "");
     }
 
     /** With an append-only file, Redis does not load its snapshot, even if that file does not exist yet. */

@@ -105,18 +105,15 @@ public final class InitializedDatabases implements PlanCheck {
         Optional<HiddenFiles> hidden = Optional.empty();
         if (running.isPresent() && context.observed(holder.orElseThrow()) instanceof Observed.Present present) {
             DatabaseService before = DatabaseService.of(running.get());
-            // Redis may have written no file yet, and writes its snapshot as it stops.
-            hidden = database == Database.REDIS
-                    ? HiddenFiles.byAppendOnlyFile(
-                            running.get().name(),
-                            present.values(),
-                            change.valuesAfter().orElseThrow())
-                    : HiddenFiles.byDirectory(before, after);
-            if (hidden.isPresent()
-                    && database != Database.REDIS
-                    && !reader.files(database, before, Placement.of(spec), running)
-                            .initialized()) {
-                hidden = Optional.empty();
+            if (database == Database.REDIS) {
+                // Redis may have written no file yet, and writes its snapshot as it stops.
+                hidden = HiddenFiles.byAppendOnlyFile(
+                        running.get().name(),
+                        present.values(),
+                        change.valuesAfter().orElseThrow());
+            } else if (HiddenFiles.editsDirectory(before, after)) {
+                hidden = HiddenFiles.byDirectory(
+                        before, after, reader.files(database, before, Placement.of(spec), running));
             }
         }
         return files.initialized() || hidden.isPresent()

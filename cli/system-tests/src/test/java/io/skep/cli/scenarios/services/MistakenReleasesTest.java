@@ -99,6 +99,30 @@ class MistakenReleasesTest {
                 .isEqualTo(exitCode == 8);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "postgres:18, /var/lib/postgresql, /var/lib/postgresql/18/docker, 0",
+        "postgres:18, /var/lib/postgresql, /var/lib/postgresql/data, 8",
+        "postgres:18, /var/lib/postgresql, /var/lib/postgresql/17/docker, 8",
+        "postgres:17, /var/lib/postgresql/data, /var/lib/postgresql/data, 0",
+        "db:1, /bitnami/postgresql/, /bitnami/postgresql, 0"
+    })
+    void only_the_default_directory_of_its_version_can_be_added_or_removed(
+            String image, String target, String pgData, int exitCode) throws IOException {
+        String without = "image: '" + image + "', volumes: ['data:" + target + "']";
+        String with = without + ", environment: { PGDATA: " + pgData + " }";
+        Fleet fleet = deploy("", without);
+
+        write(with);
+        assertThat(fleet.runExpecting(exitCode, "plan").contains("changes PGDATA"))
+                .isEqualTo(exitCode == 8);
+
+        fleet.runSuccessfully("apply", "-auto-approve", "-accept=data-not-mounted");
+        write(without);
+        assertThat(fleet.runExpecting(exitCode, "plan").contains("changes PGDATA"))
+                .isEqualTo(exitCode == 8);
+    }
+
     @Test
     void a_plan_refuses_a_new_append_only_file() throws IOException {
         String redis = "image: 'redis:7', volumes: ['data:/data']";
