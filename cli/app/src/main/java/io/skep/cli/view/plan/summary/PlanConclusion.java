@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Renders the end of a plan, which stands right above the question: what the plan leaves out, the warnings, the impact and the totals. */
+/** Renders the end of a plan, which comes right before the request for approval: what the plan leaves out, the warnings, the impact and the totals. */
 public final class PlanConclusion {
     private static final String NO_CHANGES = "No changes. The cluster matches the topology.";
     private static final String REFRESH_ONLY = "This is a refresh-only plan, so no resources will change.";
@@ -32,7 +32,7 @@ public final class PlanConclusion {
 
     private PlanConclusion() {}
 
-    /** Renders the conclusion. That of a command has no totals, and may be empty. */
+    /** Renders the conclusion. For a command such as {@code drain}, it has no totals, and may be empty. */
     public static String render(
             Plan plan, ResourceTypes types, PlanDetail detail, DiagnosticsView diagnostics, TextWidth width) {
         AnsiStyle style = diagnostics.style();
@@ -76,7 +76,7 @@ public final class PlanConclusion {
                 : "Plan: " + PlanSummary.shown(plan, types, detail).plannedText() + ".";
     }
 
-    /** The sentence has no name in it, because Markdown shows it unescaped. */
+    /** Sums up an empty plan. The Markdown view does not escape this sentence, so it must not quote the user's names. */
     private static String withoutActions(Plan plan) {
         Omissions omissions = plan.omissions();
         if (!omissions.deferred().isEmpty()) {
