@@ -54,14 +54,12 @@ public final class HistoryJson {
                         each -> ReleaseNames.json(ReleaseSubject.parse(each.subject()), each.release())
                                 .with("rollback", each.rollback()))
                 .withEach("findings", run.findings(), FindingsView::json)
-                .withIf(
-                        !failures.isEmpty(),
+                .withIfAny(
                         "errors",
-                        failures.stream()
-                                .map(failure -> JsonWriter.object()
-                                        .with("address", failure.address().toString())
-                                        .with("message", failure.error()))
-                                .toList());
+                        failures,
+                        failure -> JsonWriter.object()
+                                .with("address", failure.address().toString())
+                                .with("message", failure.error()));
     }
 
     private static JsonWriter.Fields changeJson(RunChange change) {

@@ -18,7 +18,6 @@ import io.skep.swarm.health.ServiceStatus;
 import io.skep.swarm.health.SwarmStatus;
 import io.skep.swarm.service.rollout.ScheduledJob;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Builds the JSON document of {@code skep status -json}. {@code format_version} increases with every incompatible
@@ -60,10 +59,7 @@ public final class StatusJson {
                 .withEach("volumes", cluster.volumes(), VolumesView::json)
                 .withEach("legacy_swarm", cluster.legacy(), LegacySwarmView::json)
                 .with("problems", problems.lines())
-                .withIf(
-                        cluster.swarmError().isPresent(),
-                        "error",
-                        cluster.swarmError().orElse(""));
+                .withIfPresent("error", cluster.swarmError());
         return problems.addTo(document);
     }
 
@@ -73,13 +69,10 @@ public final class StatusJson {
                 address.is(Kinds.HOST) && cluster.reachability(address).isStopped();
         JsonWriter.Fields fields = JsonWriter.object().with("address", address.toString());
         switch (observed) {
-            case Observed.Present(var _, Entries outputs) -> {
-                Optional<String> certificateStatus = CertificateHealth.status(address, observed);
-                Optional<String> certificateExpiry = CertificateHealth.expiry(outputs);
+            case Observed.Present(var _, Entries outputs) ->
                 fields.with("state", isStopped ? "stopped" : "there")
-                        .withIf(certificateStatus.isPresent(), "certificate", certificateStatus.orElse(""))
-                        .withIf(certificateExpiry.isPresent(), "certificate_ends", certificateExpiry.orElse(""));
-            }
+                        .withIfPresent("certificate", CertificateHealth.status(address, observed))
+                        .withIfPresent("certificate_ends", CertificateHealth.expiry(outputs));
             case Observed.Absent _ -> fields.with("state", "gone");
             case Observed.Foreign(String reason, var _) ->
                 fields.with("state", "foreign").with("why", reason);

@@ -46,6 +46,21 @@ public final class JsonWriter {
         public Fields withIf(boolean condition, String name, @Nullable Object value) {
             return condition ? with(name, value) : this;
         }
+
+        /** Adds a field if there is a value. */
+        public Fields withIfPresent(String name, Optional<?> value) {
+            return withIf(value.isPresent(), name, value);
+        }
+
+        /** Adds an array unless it is empty. */
+        public Fields withIfAny(String name, Collection<?> items) {
+            return withIf(!items.isEmpty(), name, items);
+        }
+
+        /** Like {@link #withEach}, unless there are no items. */
+        public <T> Fields withIfAny(String name, Collection<T> items, Function<T, ?> toJson) {
+            return items.isEmpty() ? this : withEach(name, items, toJson);
+        }
     }
 
     /** Returns the value as JSON, without a trailing newline. */

@@ -154,10 +154,7 @@ public final class JsonFragments {
                         .with("risk", tag.risk().isHazard() ? tag.risk().name().toLowerCase(Locale.ROOT) : null)
                         .with("refuses", tag.refuses())
                         .with("addresses", tag.resources()));
-        List<NextStep> nextSteps = NextStep.of(diagnostic);
-        if (!nextSteps.isEmpty()) {
-            fields.with("next_steps", NextStepFormat.json(nextSteps));
-        }
+        fields.withIfAny("next_steps", NextStepFormat.json(NextStep.of(diagnostic)));
         diagnostic.subject().ifPresent(range -> {
             fields.with("range", range(range));
             sources.file(range.file())

@@ -55,7 +55,7 @@ final class ChecksJson {
         JsonWriter.Fields instance = JsonWriter.object()
                 .with("address", JsonWriter.object().with("to_display", displayName))
                 .with("status", status)
-                .withIf(!problems.isEmpty(), "problems", problems);
+                .withIfAny("problems", problems);
         return JsonWriter.object()
                 .with("address", address)
                 .with("status", status)

@@ -10,7 +10,6 @@ import io.skep.cli.impact.WayBack;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.effect.TaskStop;
-import io.skep.plans.resource.Address;
 import io.skep.provision.firewall.ClosedPorts;
 import io.skep.provision.timer.NewestBackups;
 import io.skep.swarm.impact.HostContents;
@@ -35,13 +34,8 @@ public final class ImpactJson {
                         impact.drains(),
                         batch -> batch.stream().map(ImpactJson::drain).toList())
                 .with("undrained_restarts", impact.undrainedRestarts())
-                .withIf(
-                        !impact.reboots().isEmpty(),
-                        "reboots",
-                        impact.reboots().stream()
-                                .map(reboot -> reboot(reboot).map())
-                                .toList())
-                .with("restart_causes", causes(impact))
+                .withIfAny("reboots", impact.reboots(), ImpactJson::reboot)
+                .with("restart_causes", impact.restartCauses())
                 .withEach("hosts", impact.hosts(), ImpactJson::host)
                 .withEach("services", impact.outlooks(), ImpactJson::service)
                 .with("services_complete", impact.swarm().complete())
@@ -50,48 +44,15 @@ public final class ImpactJson {
                 .withEach("volumes", impact.volumes(), ImpactJson::volume)
                 .with("quorum", impact.quorum().map(ImpactJson::quorum))
                 .withEach("losses", impact.losses(), ImpactJson::loss)
-                .withIf(
-                        !impact.poweredOff().isEmpty(),
-                        "powered_off",
-                        impact.poweredOff().stream().map(Address::toString).toList())
-                .withIf(
-                        !impact.uninstalled().isEmpty(),
-                        "uninstalled",
-                        impact.uninstalled().stream().map(Address::toString).toList())
-                .withIf(
-                        !impact.waysBack().isEmpty(),
-                        "ways_back",
-                        impact.waysBack().stream()
-                                .map(way -> wayBack(way).map())
-                                .toList())
-                .withIf(
-                        !impact.doomedSnapshots().isEmpty(),
-                        "doomed_snapshots",
-                        impact.doomedSnapshots().stream()
-                                .map(doomed -> doomedSnapshots(doomed).map())
-                                .toList())
-                .withIf(
-                        !impact.closedPorts().isEmpty(),
-                        "closed_ports",
-                        impact.closedPorts().stream()
-                                .map(closed -> closedPorts(closed).map())
-                                .toList())
-                .withIf(
-                        !impact.units().isEmpty(),
-                        "units",
-                        impact.units().stream().map(unit -> unit(unit).map()).toList())
-                .withIf(
-                        !impact.replacedData().isEmpty(),
-                        "replaced_data",
-                        impact.replacedData().stream().map(Address::toString).toList())
-                .withIf(
-                        !impact.hiddenImages().isEmpty(),
-                        "hidden_images",
-                        impact.hiddenImages().stream().map(Address::toString).toList())
-                .withIf(
-                        !impact.providerUpdates().isEmpty(),
-                        "provider_updates",
-                        impact.providerUpdates().stream().map(Address::toString).toList());
+                .withIfAny("powered_off", impact.poweredOff())
+                .withIfAny("uninstalled", impact.uninstalled())
+                .withIfAny("ways_back", impact.waysBack(), ImpactJson::wayBack)
+                .withIfAny("doomed_snapshots", impact.doomedSnapshots(), ImpactJson::doomedSnapshots)
+                .withIfAny("closed_ports", impact.closedPorts(), ImpactJson::closedPorts)
+                .withIfAny("units", impact.units(), ImpactJson::unit)
+                .withIfAny("replaced_data", impact.replacedData())
+                .withIfAny("hidden_images", impact.hiddenImages())
+                .withIfAny("provider_updates", impact.providerUpdates());
     }
 
     private static JsonWriter.Fields reboot(HostReboot reboot) {
@@ -106,12 +67,6 @@ public final class ImpactJson {
                 .with("address", unit.host().toString())
                 .with("name", unit.name())
                 .with("effect", unit.stops() ? "stop" : "restart");
-    }
-
-    private static JsonWriter.Fields causes(PlanImpact impact) {
-        JsonWriter.Fields causes = JsonWriter.object();
-        impact.restartCauses().forEach(causes::with);
-        return causes;
     }
 
     private static JsonWriter.Fields host(HostImpact host) {
@@ -173,10 +128,7 @@ public final class ImpactJson {
                 .with("hosts", volume.hosts())
                 .with("bytes", volume.bytes())
                 .with("snapshot", volume.snapshot())
-                .withIf(
-                        volume.oldCopy().isPresent(),
-                        "old_copy",
-                        volume.oldCopy().orElse(""))
+                .withIfPresent("old_copy", volume.oldCopy())
                 .with("services", volume.services())
                 .with("parked", volume.parked());
     }
@@ -197,8 +149,7 @@ public final class ImpactJson {
                 .withEach("reasons", outlook.fates(), ServiceFate::key)
                 .with("interrupted_on", service.serving().interruptedOn())
                 .withIf(service.rollouts() > 1, "rollouts", service.rollouts())
-                .withIf(
-                        service.gracePeriod().isPresent(),
+                .withIfPresent(
                         "grace_period",
                         service.gracePeriod()
                                 .map(period -> JsonWriter.object()

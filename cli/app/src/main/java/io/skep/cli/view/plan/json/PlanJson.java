@@ -69,15 +69,14 @@ public final class PlanJson {
                                 .toList())
                 .with("output_changes", outputChanges(plan, priorState));
         priorState.ifPresent(state -> document.with("prior_state", stateDocument(state)));
-        List<JsonWriter.Fields> checks = ChecksJson.of(plan);
-        document.withIf(!checks.isEmpty(), "checks", checks);
-        List<?> hooks = HookRunsView.runsOf(plan).stream()
-                .map(run -> JsonWriter.object()
+        document.withIfAny("checks", ChecksJson.of(plan));
+        document.withIfAny(
+                "hooks",
+                HookRunsView.runsOf(plan),
+                run -> JsonWriter.object()
                         .with("address", run.hook().toString())
                         .with("event", run.event())
-                        .with("host", run.address().host().toString()))
-                .toList();
-        document.withIf(!hooks.isEmpty(), "hooks", hooks);
+                        .with("host", run.address().host().toString()));
         Sources sources = TopologySources.of(plan);
         Omissions omissions = plan.omissions();
         return JsonFragments.withOmissions(document, omissions)
