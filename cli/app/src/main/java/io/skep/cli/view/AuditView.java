@@ -107,7 +107,7 @@ public record AuditView(List<HostResult> hosts, boolean failedOnly) {
         return JsonWriter.object()
                 .with("number", entry.control().number())
                 .with("title", entry.control().title())
-                .with("verdict", jsonName(entry.result().status()))
+                .with("verdict", entry.result().status())
                 .with("why", entry.result().reason());
     }
 

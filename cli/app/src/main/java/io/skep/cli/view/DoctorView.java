@@ -9,7 +9,6 @@ import io.skep.provision.doctor.SwarmPort;
 import io.skep.swarm.cluster.legacy.LegacyStatus;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -145,7 +144,7 @@ public record DoctorView(
                                 .with("to", probe.to())
                                 .with("port", probe.port().number())
                                 .with("protocol", probe.port().protocol())
-                                .with("state", probe.state().name().toLowerCase(Locale.ROOT)))
+                                .with("state", probe.state()))
                 .withEach("known_faults", knownFaults, Function.identity())
                 .with("latency", new LatencyView(latencies).json())));
     }

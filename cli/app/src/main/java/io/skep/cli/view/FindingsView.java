@@ -148,10 +148,10 @@ public final class FindingsView {
     /** Returns the JSON form of a finding. */
     public static JsonWriter.Fields json(RunFinding finding) {
         return JsonWriter.object()
-                .with("verdict", HistoryJson.name(finding.verdict()))
-                .with("kind", HistoryJson.name(finding.kind()))
+                .with("verdict", finding.verdict())
+                .with("kind", finding.kind())
                 .with("name", finding.name())
-                .with("event", HistoryJson.name(finding.event()))
+                .with("event", finding.event())
                 .with("hosts", finding.hosts())
                 .with("message", finding.message());
     }

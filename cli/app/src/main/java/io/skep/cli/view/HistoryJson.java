@@ -39,7 +39,7 @@ public final class HistoryJson {
         return JsonWriter.object()
                 .with("serial", run.serial())
                 .with("command", origin.command())
-                .with("result", name(run.outcome()))
+                .with("result", run.outcome())
                 .with("user", orNull(origin.user()))
                 .with("machine", orNull(origin.machine()))
                 .with("job", orNull(origin.job()))
@@ -64,9 +64,9 @@ public final class HistoryJson {
 
     private static JsonWriter.Fields changeJson(RunChange change) {
         return JsonWriter.object()
-                .with("action", name(change.action()))
+                .with("action", change.action())
                 .with("address", change.address().toString())
-                .with("result", name(change.progress()))
+                .with("result", change.progress())
                 .with("attributes", change.attributes())
                 .withIf(change.deployedImage().isPresent(), "image", change.image())
                 .withIf(change.action() == RunChange.Action.MOVE, "previous_address", change.detail())

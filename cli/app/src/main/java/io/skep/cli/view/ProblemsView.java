@@ -16,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -117,7 +116,7 @@ public record ProblemsView(
                 .with(
                         "subject",
                         JsonWriter.object()
-                                .with("kind", problem.subject().kind().name().toLowerCase(Locale.ROOT))
+                                .with("kind", problem.subject().kind())
                                 .with("name", problem.subject().name()))
                 .with("next_steps", NextStepFormat.json(problem.nextSteps()));
     }

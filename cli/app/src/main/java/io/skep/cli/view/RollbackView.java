@@ -12,7 +12,6 @@ import io.skep.swarm.service.release.ServiceRollback;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -159,7 +158,7 @@ public record RollbackView(RollbackOperation operation) {
                         List.copyOf(operation.staying().entrySet()),
                         service -> JsonWriter.object()
                                 .with("name", service.getKey())
-                                .with("reason", service.getValue().name().toLowerCase(Locale.ROOT)));
+                                .with("reason", service.getValue()));
     }
 
     private static JsonWriter.Fields serviceJson(Member member, ServiceRollback rollback) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Serializes maps, collections, strings, numbers, booleans and null as one line of JSON. Addresses and instants become
- * strings, and an empty optional becomes null. Fields keep their insertion order.
+ * strings, a constant its name in lower case, and an empty optional null. Fields keep their insertion order.
  */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -91,6 +92,7 @@ public final class JsonWriter {
             }
             case Optional<?> optional -> write(generator, optional.orElse(null));
             case Address _, Instant _ -> generator.writeString(value.toString());
+            case Enum<?> constant -> generator.writeString(constant.name().toLowerCase(Locale.ROOT));
             case String text -> generator.writeString(text);
             case Boolean bool -> generator.writeBoolean(bool);
             case Integer number -> generator.writeNumber(number);

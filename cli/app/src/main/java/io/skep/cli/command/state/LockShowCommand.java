@@ -10,10 +10,7 @@ import io.skep.plans.core.store.LockHolder;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.warning.ProgressWarnings;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -37,8 +34,8 @@ public final class LockShowCommand extends EvaluatingCommand {
         Optional<LockHolder> holder = leases.holder();
         Optional<ServerLock> serverLock = serverLock(leases);
         if (json) {
-            Map<String, Object> document = toJson(holder, leases);
-            serverLock.ifPresent(lock -> document.put(
+            JsonWriter.Fields document = toJson(holder, leases);
+            serverLock.ifPresent(lock -> document.with(
                     "server_lock",
                     JsonWriter.object()
                             .with("id", lock.id())
@@ -93,19 +90,18 @@ public final class LockShowCommand extends EvaluatingCommand {
                 + "\nStatus     " + status + "\nID         " + lock.id();
     }
 
-    private static Map<String, Object> toJson(Optional<LockHolder> holder, Leases leases) {
-        Map<String, Object> document = new LinkedHashMap<>();
-        document.put("held", holder.isPresent());
+    private static JsonWriter.Fields toJson(Optional<LockHolder> holder, Leases leases) {
+        JsonWriter.Fields document = JsonWriter.object().with("held", holder.isPresent());
         holder.ifPresent(current -> {
             LockRecord lock = current.record();
-            document.put("id", lock.id());
-            document.put("operation", lock.operation());
-            document.put("user", lock.user());
-            document.put("machine", lock.machineName());
-            document.put("pid", lock.pid());
-            document.put("since", lock.since().toString());
-            document.put("heard", current.lastHeartbeat().toString());
-            document.put("health", leases.health(current).name().toLowerCase(Locale.ROOT));
+            document.with("id", lock.id())
+                    .with("operation", lock.operation())
+                    .with("user", lock.user())
+                    .with("machine", lock.machineName())
+                    .with("pid", lock.pid())
+                    .with("since", lock.since().toString())
+                    .with("heard", current.lastHeartbeat().toString())
+                    .with("health", leases.health(current));
         });
         return document;
     }

@@ -90,7 +90,7 @@ public final class ReleaseNames {
 
     private static JsonWriter.Fields json(StackRelease each) {
         return json(each.subject(), each.release())
-                .with("state", each.standing().name().toLowerCase(Locale.ROOT));
+                .with("state", each.standing());
     }
 
     private static JsonWriter.Fields json(ReleaseSubject subject) {

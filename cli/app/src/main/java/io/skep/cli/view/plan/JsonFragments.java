@@ -20,7 +20,6 @@ import io.skep.plans.text.SourcePosition;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +69,7 @@ public final class JsonFragments {
     private static JsonWriter.Fields omitted(OmittedChange change) {
         return JsonWriter.object()
                 .with("address", change.address().toString())
-                .with("action", change.action().name().toLowerCase(Locale.ROOT))
+                .with("action", change.action())
                 .with("attributes", change.fields());
     }
 
@@ -151,7 +150,7 @@ public final class JsonFragments {
                 .tag()
                 .ifPresent(tag -> fields.with("id", tag.id())
                         .with("category", tag.category())
-                        .with("risk", tag.risk().isHazard() ? tag.risk().name().toLowerCase(Locale.ROOT) : null)
+                        .with("risk", tag.risk().isHazard() ? tag.risk() : null)
                         .with("refuses", tag.refuses())
                         .with("addresses", tag.resources()));
         fields.withIfAny("next_steps", NextStepFormat.json(NextStep.of(diagnostic)));

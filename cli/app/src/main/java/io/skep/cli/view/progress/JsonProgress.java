@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -211,7 +210,7 @@ public final class JsonProgress implements ProgressDisplay {
 
     private static JsonWriter.Fields levelFields(ProgressLine line) {
         JsonWriter.Fields fields =
-                JsonWriter.object().with("level", line.level().name().toLowerCase(Locale.ROOT));
+                JsonWriter.object().with("level", line.level());
         line.tag().ifPresent(tag -> fields.with("warning_id", tag.id()));
         return fields;
     }

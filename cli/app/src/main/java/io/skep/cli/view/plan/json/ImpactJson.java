@@ -18,7 +18,6 @@ import io.skep.swarm.impact.ServiceFate;
 import io.skep.swarm.impact.ServiceImpact;
 import io.skep.swarm.volume.VolumeImpact;
 import io.skep.swarm.volume.backup.DoomedSnapshots;
-import java.util.Locale;
 
 /** Renders the impact of a plan as JSON. */
 public final class ImpactJson {
@@ -134,7 +133,7 @@ public final class ImpactJson {
     }
 
     private static JsonWriter.Fields drain(PlanImpact.Drain drain) {
-        return JsonWriter.object().with("address", drain.node().toString()).with("purpose", name(drain.purpose()));
+        return JsonWriter.object().with("address", drain.node().toString()).with("purpose", drain.purpose());
     }
 
     private static JsonWriter.Fields service(ServiceOutlook outlook) {
@@ -145,7 +144,7 @@ public final class ImpactJson {
                 .with("attributes", service.attributes())
                 .withEach("effects", service.effects(), TaskStop::key)
                 .with("managed", service.managed())
-                .with("availability", name(outlook.availability()))
+                .with("availability", outlook.availability())
                 .withEach("reasons", outlook.fates(), ServiceFate::key)
                 .with("interrupted_on", service.serving().interruptedOn())
                 .withIf(service.rollouts() > 1, "rollouts", service.rollouts())
@@ -178,11 +177,7 @@ public final class ImpactJson {
     private static JsonWriter.Fields loss(PermanentLoss loss) {
         return JsonWriter.object()
                 .with("address", loss.address().toString())
-                .with("kind", name(loss.kind()))
+                .with("kind", loss.kind())
                 .with("volumes", loss.volumes());
-    }
-
-    private static String name(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }
