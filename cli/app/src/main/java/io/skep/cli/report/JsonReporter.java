@@ -2,7 +2,6 @@ package io.skep.cli.report;
 
 import io.skep.cli.context.Advice;
 import io.skep.cli.context.CommandContext;
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.FindingsView;
@@ -44,7 +43,7 @@ public final class JsonReporter implements Reporter {
     public JsonReporter(CommandContext context, Advice advice) {
         this.advice = advice;
         this.output = new JsonProgress(context.out(), context.clock()::now);
-        output.printVersion(SkepVersion.NUMBER);
+        output.printVersion();
         this.ticker = Ticker.start(output, Duration.ofSeconds(1));
     }
 

@@ -1,6 +1,5 @@
 package io.skep.cli.report;
 
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.testrunner.TestEvent;
 import io.skep.cli.view.plan.json.PlanJson;
@@ -21,8 +20,6 @@ import java.util.function.Consumer;
 /** Reports test progress and results as JSON lines, with the message types and keys of {@code terraform test -json}. */
 public final class JsonTestReporter implements Consumer<TestEvent> {
 
-    private static final PlanJson PLAN_JSON = new PlanJson(SkepVersion.NUMBER);
-
     private final JsonProgress output;
     private final boolean verbose;
 
@@ -34,7 +31,7 @@ public final class JsonTestReporter implements Consumer<TestEvent> {
     public JsonTestReporter(JsonProgress output, boolean verbose) {
         this.output = output;
         this.verbose = verbose;
-        output.printVersion(SkepVersion.NUMBER);
+        output.printVersion();
     }
 
     @Override
@@ -73,13 +70,13 @@ public final class JsonTestReporter implements Consumer<TestEvent> {
                 locationFields(file).with("@testrun", result.run().name());
         if (verbose && result.state().isPresent()) {
             location.with(
-                    "test_state", result.state().map(PLAN_JSON::stateDocument).orElseThrow());
+                    "test_state", result.state().map(PlanJson::stateDocument).orElseThrow());
             output.printMessage("State after " + result.run().name(), "test_state", location);
         } else if (verbose && result.plan().isPresent()) {
             location.with(
                     "test_plan",
                     result.plan()
-                            .map(plan -> PLAN_JSON.planDocument(plan, Optional.empty()))
+                            .map(plan -> PlanJson.planDocument(plan, Optional.empty()))
                             .orElseThrow());
             output.printMessage("Plan for " + result.run().name(), "test_plan", location);
         }

@@ -1,7 +1,6 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.components.Components;
-import io.skep.cli.context.SkepVersion;
 import io.skep.cli.session.ChildCommand;
 import io.skep.cli.session.PlanningOptions;
 import io.skep.cli.session.ViewOptions;
@@ -95,8 +94,7 @@ public final class ShowCommand extends ChildCommand {
 
     private String renderState(Optional<State> state) {
         if (json) {
-            return new PlanJson(SkepVersion.NUMBER)
-                    .renderState(state.orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
+            return PlanJson.renderState(state.orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         }
         return state.map(current -> StateView.render(current, style())).orElse("No state exists yet.");
     }
@@ -114,7 +112,7 @@ public final class ShowCommand extends ChildCommand {
         Optional<FleetCost> cost = Optional.ofNullable(prices)
                 .map(priceFile -> FleetCost.of(plan, sameLineage, PriceFile.read(skep().directory(), priceFile)));
         if (json) {
-            JsonWriter.Fields document = new PlanJson(SkepVersion.NUMBER).planDocument(plan, prior);
+            JsonWriter.Fields document = PlanJson.planDocument(plan, prior);
             cost.ifPresent(fleetCost -> document.with("costs", CostJson.of(fleetCost)));
             return JsonWriter.toJson(document);
         }

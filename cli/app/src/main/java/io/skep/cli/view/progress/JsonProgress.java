@@ -1,5 +1,6 @@
 package io.skep.cli.view.progress;
 
+import io.skep.cli.context.SkepVersion;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextSanitizer;
 import io.skep.cli.view.message.ReleaseNames;
@@ -47,12 +48,12 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     /** Prints the version message, which is the first line of every stream. */
-    public synchronized void printVersion(String version) {
+    public synchronized void printVersion() {
         writeLine(
                 "info",
-                "skep " + version,
+                "skep " + SkepVersion.NUMBER,
                 "version",
-                JsonWriter.object().with("skep", version).with("ui", "1.2"));
+                JsonWriter.object().with("skep", SkepVersion.NUMBER).with("ui", "1.2"));
     }
 
     /** Prints a diagnostic, with a source snippet if one is available. */

@@ -2,6 +2,7 @@ package io.skep.cli.view.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.context.SkepVersion;
 import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
@@ -30,12 +31,12 @@ class JsonProgressTest {
 
     @Test
     void the_first_line_reports_the_version() {
-        progress.printVersion("0.1.0");
+        progress.printVersion();
 
         assertThat(output).hasToString("""
-                {"@level":"info","@message":"skep 0.1.0","@module":"skep.ui","@timestamp":"2026-01-01T00:00:00Z",\
-                "type":"version","skep":"0.1.0","ui":"1.2"}
-                """);
+                {"@level":"info","@message":"skep VERSION","@module":"skep.ui","@timestamp":"2026-01-01T00:00:00Z",\
+                "type":"version","skep":"VERSION","ui":"1.2"}
+                """.replace("VERSION", SkepVersion.NUMBER));
     }
 
     @Test

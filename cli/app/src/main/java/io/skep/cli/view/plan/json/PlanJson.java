@@ -32,31 +32,22 @@ import java.util.TreeMap;
 
 /** Renders a plan or a state as one JSON document in Terraform's format, so that existing policy tools can read it. */
 public final class PlanJson {
-    private final String version;
-
-    /**
-     * Creates a renderer.
-     *
-     * @param version the skep version to include in each document
-     */
-    public PlanJson(String version) {
-        this.version = version;
-    }
+    private PlanJson() {}
 
     /**
      * Returns the output of {@code skep show -json FILE}.
      *
      * @param priorState the state that the plan was created from, or empty if it has changed since
      */
-    public String renderPlan(Plan plan, Optional<State> priorState) {
+    public static String renderPlan(Plan plan, Optional<State> priorState) {
         return JsonWriter.toJson(planDocument(plan, priorState));
     }
 
     /** Returns the plan document as an object that can be embedded in another document. */
-    public JsonWriter.Fields planDocument(Plan plan, Optional<State> priorState) {
+    public static JsonWriter.Fields planDocument(Plan plan, Optional<State> priorState) {
         JsonWriter.Fields document = JsonWriter.object()
                 .with("format_version", "1.2")
-                .with("skep_version", version)
+                .with("skep_version", SkepVersion.NUMBER)
                 .with("variables", variables(plan.variables()))
                 .with("planned_values", values(plan.outputs(), plannedResources(plan, priorState)))
                 .withEach("resource_drift", plan.drift(), change -> changeJson(change, plan, /* isPlanned= */ false))
@@ -97,19 +88,19 @@ public final class PlanJson {
     }
 
     /** Returns the output of {@code skep show -json}. */
-    public String renderState(State state) {
+    public static String renderState(State state) {
         return JsonWriter.toJson(stateDocument(state));
     }
 
     /** Returns the state document as an object that can be embedded in another document. */
-    public JsonWriter.Fields stateDocument(State state) {
+    public static JsonWriter.Fields stateDocument(State state) {
         List<JsonWriter.Fields> resources = state.resources().values().stream()
                 .filter(stored -> !stored.address().is(Kinds.PROVIDER))
                 .map(PlanJson::storedResource)
                 .toList();
         return JsonWriter.object()
                 .with("format_version", "1.0")
-                .with("skep_version", version)
+                .with("skep_version", SkepVersion.NUMBER)
                 .with("values", values(state.outputs(), resources));
     }
 
@@ -269,6 +260,6 @@ public final class PlanJson {
 
     /** Returns a plan as policies and the assertions of tests see it. */
     public static Value toValue(Plan plan) {
-        return JsonDecoder.decode(new PlanJson(SkepVersion.NUMBER).renderPlan(plan, Optional.empty()));
+        return JsonDecoder.decode(renderPlan(plan, Optional.empty()));
     }
 }

@@ -2,6 +2,7 @@ package io.skep.cli.view.plan.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.context.SkepVersion;
 import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
@@ -13,8 +14,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlanJsonTest {
-    private final PlanJson json = new PlanJson("0.1.0");
-
     @Test
     void renders_a_plan_in_terraforms_format() {
         Plan plan = SamplePlans.plan(
@@ -30,8 +29,8 @@ class PlanJsonTest {
                                 "password",
                                 SamplePlans.SECRET)));
 
-        assertThat(json.renderPlan(plan, Optional.empty())).isEqualTo("""
-                        {"format_version":"1.2","skep_version":"0.1.0","variables":{},\
+        assertThat(PlanJson.renderPlan(plan, Optional.empty())).isEqualTo("""
+                        {"format_version":"1.2","skep_version":"VERSION","variables":{},\
                         "planned_values":{"outputs":{"ip":{"sensitive":false,"value":null}},"root_module":{"resources":[\
                         {"address":"host.web","mode":"managed","type":"host","name":"web",\
                         "values":{"name":"web","password":null},"sensitive_values":{"password":true}}]}},\
@@ -43,7 +42,7 @@ class PlanJsonTest {
                         "before_sensitive":false,"after_sensitive":false}},\
                         "silent_hosts":[],"deferred_changes":[],"unselected_changes":[],\
                         "impact":{"drains":[],"undrained_restarts":[],"restart_causes":{},"hosts":[],"services":[],"services_complete":true,"unplaceable":[],"left_behind":[],"volumes":[],"quorum":null,"losses":[]},\
-                        "releases":[],"warnings":[],"accepted_warnings":[],"applyable":true,"complete":true,"errored":false}""");
+                        "releases":[],"warnings":[],"accepted_warnings":[],"applyable":true,"complete":true,"errored":false}""".replace("VERSION", SkepVersion.NUMBER));
     }
 
     @Test
@@ -56,7 +55,7 @@ class PlanJsonTest {
                 false,
                 Change.Cause.DIFFERENCES));
 
-        assertThat(json.renderPlan(plan, Optional.empty()))
+        assertThat(PlanJson.renderPlan(plan, Optional.empty()))
                 .contains("\"index\":1,\"change\":{\"actions\":[\"delete\",\"create\"],\"before\":{\"name\":\"a\"}")
                 .contains("\"replace_paths\":[\"name\"]")
                 .contains(
