@@ -31,6 +31,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.swarm.manager.Autolock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -156,6 +158,15 @@ public final class CommandRun {
     /** Loads the state and reads its resources. The result serves one {@link #execute}. */
     public AppliedCluster refresh() throws InterruptedException {
         return new CommandOperation(operationContext()).refresh(state());
+    }
+
+    /** Runs a read that comes before any step. If it fails, the command ends with {@code outcome} and the reason. */
+    public <T> T read(String outcome, RetryPolicy.Probe<T, RemoteException> read) throws InterruptedException {
+        try {
+            return read.run();
+        } catch (RemoteException e) {
+            throw new UserError(outcome + ": " + e.getMessage(), e);
+        }
     }
 
     /**

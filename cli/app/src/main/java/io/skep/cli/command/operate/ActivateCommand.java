@@ -11,8 +11,6 @@ import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
@@ -48,12 +46,8 @@ public final class ActivateCommand extends TopologyCommand {
     private ExitCode activate(CommandRun run) throws InterruptedException {
         SortedSet<Address> selected = HostLookup.resolve(run.storedView(), hosts);
         AppliedCluster cluster = run.refresh();
-        ChosenSteps chosen;
-        try {
-            chosen = new DrainChoice(cluster, run.topology()).activate(selected);
-        } catch (RemoteException e) {
-            throw new UserError("Nothing was changed: " + e.getMessage(), e);
-        }
+        ChosenSteps chosen =
+                run.read("Nothing was changed", () -> new DrainChoice(cluster, run.topology()).activate(selected));
         if (chosen.isEmpty()) {
             run.print(DrainCommand.subjectWithVerb(selected) + " already active. Nothing to do.");
             return ExitCode.SUCCESS;

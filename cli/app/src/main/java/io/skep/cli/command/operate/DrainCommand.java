@@ -14,7 +14,6 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.manager.NodeSpec;
@@ -79,12 +78,9 @@ public final class DrainCommand extends TopologyCommand {
     private ExitCode drain(CommandRun run, boolean mayAsk) throws InterruptedException {
         SortedSet<Address> selected = HostLookup.resolve(run.storedView(), hosts);
         AppliedCluster cluster = run.refresh();
-        ChosenSteps chosen;
-        try {
-            chosen = new DrainChoice(cluster, run.topology()).drain(selected, Optional.ofNullable(surge), force);
-        } catch (RemoteException e) {
-            throw new UserError("Nothing was drained: " + e.getMessage(), e);
-        }
+        ChosenSteps chosen = run.read(
+                "Nothing was drained",
+                () -> new DrainChoice(cluster, run.topology()).drain(selected, Optional.ofNullable(surge), force));
         if (chosen.isEmpty()) {
             run.print(subjectWithVerb(selected) + " already drained. Nothing to do.");
             return ExitCode.SUCCESS;

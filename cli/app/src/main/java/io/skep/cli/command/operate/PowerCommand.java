@@ -230,12 +230,7 @@ public abstract class PowerCommand extends TopologyCommand {
 
         private ExitCode restartService(CommandRun run, String name) throws InterruptedException {
             AppliedCluster cluster = run.refresh();
-            Optional<RestartService> step;
-            try {
-                step = RestartService.of(cluster, name);
-            } catch (RemoteException e) {
-                throw new UserError("Nothing was changed: " + e.getMessage(), e);
-            }
+            Optional<RestartService> step = run.read("Nothing was changed", () -> RestartService.of(cluster, name));
             if (step.isEmpty()) {
                 run.print("No changes. Service " + name + " is scaled to zero, so it has no task to restart.");
                 return ExitCode.SUCCESS;

@@ -10,8 +10,6 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.RebalanceView;
 import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.service.RebalanceOperation;
 import java.util.ArrayList;
@@ -47,12 +45,8 @@ public final class RebalanceCommand extends TopologyCommand {
 
     private ExitCode rebalance(CommandRun run) throws InterruptedException {
         AppliedCluster cluster = run.refresh();
-        RebalanceOperation operation;
-        try {
-            operation = RebalanceOperation.of(cluster.view(), cluster.state(), services);
-        } catch (RemoteException e) {
-            throw new UserError("Nothing was changed: " + e.getMessage(), e);
-        }
+        RebalanceOperation operation =
+                run.read("Nothing was changed", () -> RebalanceOperation.of(cluster.view(), cluster.state(), services));
 
         RebalanceView view = new RebalanceView(operation);
         if (options.output().json()) {

@@ -12,7 +12,6 @@ import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.core.command.ChosenSteps;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.service.release.LiftHold;
 import io.skep.swarm.service.release.ReleaseState;
 import io.skep.swarm.service.release.RollbackOperation;
@@ -74,12 +73,8 @@ public final class RollbackCommand extends TopologyCommand {
         AppliedCluster cluster = run.refresh();
         ReleaseState release = find(cluster);
         List<String> excludes = run.session().options().excludes();
-        RollbackOperation operation;
-        try {
-            operation = RollbackOperation.of(cluster.view(), release, to, excludes);
-        } catch (RemoteException e) {
-            throw new UserError("Nothing was changed: " + e.getMessage(), e);
-        }
+        RollbackOperation operation =
+                run.read("Nothing was changed", () -> RollbackOperation.of(cluster.view(), release, to, excludes));
         ChosenSteps steps = operation.steps();
         RollbackView view = new RollbackView(operation);
         if (options.output().json()) {
@@ -94,19 +89,17 @@ public final class RollbackCommand extends TopologyCommand {
         to.ifPresent(_ -> arguments.add("-to=" + operation.target().number()));
         excludes.forEach(service -> arguments.add("-exclude=" + service));
         NextStep resume = NextStep.skep("rollback", arguments);
-        Optional<ExitCode> failure = run.execute(
-                cluster, steps, run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove), resume);
-        if (failure.isEmpty()) {
-            String done = "\nRolled back " + release.subject() + " to "
-                    + operation.target().title() + ".";
-            run.print(
-                    operation.holds()
-                            ? done
-                                    + " An apply leaves it so until you release new code. To let the next apply undo the rollback, run: "
-                                    + skep().invocation() + " rollback -lift " + name
-                            : done);
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+        String hold = operation.holds()
+                ? " An apply leaves it so until you release new code. To let the next apply undo the rollback, run: "
+                        + skep().invocation() + " rollback -lift " + name
+                : "";
+        return run.complete(
+                cluster,
+                steps,
+                run.confirmation("Roll back " + release.subject() + "?", resume, autoApprove),
+                resume,
+                () -> "Rolled back " + release.subject() + " to "
+                        + operation.target().title() + "." + hold);
     }
 
     private ReleaseState find(AppliedCluster cluster) {
@@ -126,14 +119,11 @@ public final class RollbackCommand extends TopologyCommand {
             run.print("No changes. No rollback holds " + release.subject() + ".");
             return ExitCode.SUCCESS;
         }
-        Optional<ExitCode> failure = run.execute(
+        return run.complete(
                 cluster,
                 ChosenSteps.inOrder(List.of(LiftHold.of(release))),
                 Approval.NONE,
-                NextStep.skep("rollback", "-lift", name));
-        if (failure.isEmpty()) {
-            run.print("\nThe next apply releases " + release.subject() + " as the topology has it.");
-        }
-        return failure.orElse(ExitCode.SUCCESS);
+                NextStep.skep("rollback", "-lift", name),
+                () -> "The next apply releases " + release.subject() + " as the topology has it.");
     }
 }

@@ -14,7 +14,6 @@ import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.cluster.recovery.BackupFile;
 import io.skep.swarm.cluster.recovery.BackupMetadata;
@@ -75,7 +74,9 @@ public final class SwarmBackupCommand extends TopologyCommand {
         Path file = backupFile(run);
         BackupFile.requireAbsent(file);
         AppliedCluster cluster = run.refresh();
-        BackupSource source = selectSource(run, cluster);
+        BackupSource source = run.read(
+                "No backup was taken",
+                () -> BackupSource.select(cluster.view(), Optional.ofNullable(host), run.startTime()));
         if (source.isIndispensable() && !allowQuorumLoss) {
             throw new UserError("The swarm has " + Wording.count(source.managerCount(), "manager")
                     + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node."
@@ -104,14 +105,6 @@ public final class SwarmBackupCommand extends TopologyCommand {
         }
         String name = run.state().topology() + "-" + run.timestamp() + ".backup";
         return run.session().dataDirectory().resolve("backups").resolve(name);
-    }
-
-    private BackupSource selectSource(CommandRun run, AppliedCluster cluster) throws InterruptedException {
-        try {
-            return BackupSource.select(cluster.view(), Optional.ofNullable(host), run.startTime());
-        } catch (RemoteException e) {
-            throw new UserError("No backup was taken: " + e.getMessage(), e);
-        }
     }
 
     /** Reconstructs the command line, so that messages can tell the user how to resume. */

@@ -9,8 +9,6 @@ import io.skep.cli.session.UsesFlags;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.command.AppliedCluster;
 import io.skep.plans.failure.NextStep;
-import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.cluster.recovery.BackupFile;
 import io.skep.swarm.cluster.recovery.BackupMetadata;
@@ -69,7 +67,9 @@ public final class SwarmRestoreCommand extends TopologyCommand {
         backup.metadata().requireRestorable(run.state());
         AppliedCluster cluster = run.refresh();
         backup.metadata().requireSameSwarm(cluster.view());
-        RestoreTarget target = resolveTarget(cluster, backup.metadata());
+        RestoreTarget target = run.read(
+                "Nothing was restored",
+                () -> RestoreTarget.resolve(cluster.view(), String.valueOf(host), backup.metadata()));
         run.print(describeRestore(backup.metadata(), target.host()) + "\n");
 
         NextStep resume = NextStep.skep(
@@ -91,14 +91,6 @@ public final class SwarmRestoreCommand extends TopologyCommand {
                     + target.host().label() + " until the restore completes. It contains the swarm's keys.");
         }
         return failure.orElse(ExitCode.SUCCESS);
-    }
-
-    private RestoreTarget resolveTarget(AppliedCluster cluster, BackupMetadata backup) throws InterruptedException {
-        try {
-            return RestoreTarget.resolve(cluster.view(), String.valueOf(host), backup);
-        } catch (RemoteException e) {
-            throw new UserError("Nothing was restored: " + e.getMessage(), e);
-        }
     }
 
     private static String describeRestore(BackupMetadata metadata, Address host) {
