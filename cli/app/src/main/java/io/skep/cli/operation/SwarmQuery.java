@@ -38,8 +38,7 @@ public final class SwarmQuery {
     private static int run(SessionOptions options, boolean showsSwarm, QueryAction query) throws Exception {
         options.skep().shortenProviderTimeout();
         CommandSession.SessionAction action = session -> session.withoutNeedingVariables((topology, loaded) -> {
-            Optional<State> state =
-                    session.store().load().filter(found -> !found.resources().isEmpty());
+            Optional<State> state = session.stateWithResources();
             if (state.isEmpty()) {
                 throw new UserError("The state has no hosts and no swarm. Run `"
                         + session.skep().invocation() + " apply` to create them.");

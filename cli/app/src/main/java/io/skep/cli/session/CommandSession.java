@@ -167,11 +167,16 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return output;
     }
 
+    /** Returns the variables and variable files of the command line. */
+    public List<VariableInput> variableInputs() {
+        return options.variables().inputs(skep.directory());
+    }
+
     /** Loads the topology in the working directory without reporting anything. */
     @Override
     public LoadedTopology readTopology() {
         LoadedTopology loaded = LoadedTopology.read(
-                        skep, components, options.variables().inputs(skep.directory()))
+                        skep, components, variableInputs())
                 .withValuesOf(this::readableState, components);
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
@@ -227,7 +232,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             reporter.hint("Taken from the state, not from the topology: " + Wording.list(held, 5) + ".");
         }
         WorkspaceVariables variables =
-                new WorkspaceVariables(skep, loaded, options.variables().inputs(skep.directory()));
+                new WorkspaceVariables(skep, loaded, variableInputs());
         variables.adviceForUnset().ifPresent(step -> skep.advice().add(List.of(step)));
         return run(
                 loaded,
@@ -260,7 +265,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         return runWithoutPlan(loaded.withoutWarningsOfValues(), action);
     }
 
-    private Optional<State> stateWithResources() {
+    /** Returns the state, unless there is none or it has no resources. */
+    public Optional<State> stateWithResources() {
         return store().load().filter(state -> !state.resources().isEmpty());
     }
 
@@ -271,7 +277,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
             return part;
         }
         return state.get()
-                .map(stored -> whole.withState(stored, skep, options.variables().inputs(skep.directory())))
+                .map(stored -> whole.withState(stored, skep, variableInputs()))
                 .orElse(whole);
     }
 
@@ -284,7 +290,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /** Comes before the topology is read, because a mistyped workspace also lacks its variables. */
     private void requireWorkspace() {
-        skep.requireWorkspace(options.variables().inputs(skep.directory()));
+        skep.requireWorkspace(variableInputs());
     }
 
     private LoadedTopology withReadableStacks(LoadedTopology whole) {
@@ -294,7 +300,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     }
 
     private PartialTopology partial() {
-        return new PartialTopology(skep, components, options.variables().inputs(skep.directory()), this::readableState);
+        return new PartialTopology(skep, components, variableInputs(), this::readableState);
     }
 
     /** Loads the topology. If the state's values are not enough to evaluate it, also reads its data sources. */
@@ -352,14 +358,14 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Returns the backend and the encryption keys of the state. */
     public BackendConfig backend() {
         BackendConfig config = backend.orElseGet(
-                () -> BackendConfig.current(skep, options.variables().inputs(skep.directory())));
+                () -> BackendConfig.current(skep, variableInputs()));
         backend = Optional.of(config);
         return config;
     }
 
     /** Reads a saved plan. From then on, the session uses the backend that the plan specifies. */
     public Plan loadSavedPlan(Path planFile) {
-        List<VariableInput> inputs = options.variables().inputs(skep.directory());
+        List<VariableInput> inputs = variableInputs();
         // The plan shows whether its workspace is the current one, which may have nothing here yet.
         StateEncryption keys =
                 BackendConfig.forWorkspace(skep.workspace(), skep, inputs).encryption();
@@ -374,7 +380,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Returns a resolver that recomputes a saved plan's sensitive values. */
     public ValueResolver resolverFor(Plan plan) {
         return LoadedTopology.resolver(
-                plan, skep, components, options.variables().inputs(skep.directory()));
+                plan, skep, components, variableInputs());
     }
 
     /**

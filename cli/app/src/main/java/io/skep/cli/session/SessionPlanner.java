@@ -169,10 +169,7 @@ public final class SessionPlanner {
         plannedTopology = Optional.of(result.topology());
         WarningSelection selection = loaded.warningSelection();
         session.reporter().select(selection);
-        WorkspaceVariables variables = new WorkspaceVariables(
-                session.skep(),
-                loaded,
-                session.options().variables().inputs(session.skep().directory()));
+        WorkspaceVariables variables = new WorkspaceVariables(session.skep(), loaded, session.variableInputs());
         List<Diagnostic> found = new ArrayList<>(checkResults);
         if (result.plan().isPresent() && !hasErrors(found)) {
             found.addAll(checkPolicies(result, loaded));

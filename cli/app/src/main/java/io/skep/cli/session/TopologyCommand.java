@@ -12,4 +12,9 @@ public abstract class TopologyCommand extends ChildCommand {
     protected LinePrinter printer() {
         return new LinePrinter(options.output().json(), out());
     }
+
+    /** Prints a line to standard error, or an event with {@code -json}. */
+    protected void printRemark(String text) {
+        printer().print(err(), text, LinePrinter.event("remark").with("text", text));
+    }
 }

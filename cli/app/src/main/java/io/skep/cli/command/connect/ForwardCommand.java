@@ -111,8 +111,4 @@ public final class ForwardCommand extends TopologyCommand {
     private void printTask(SelectedTask task) {
         printRemark("Connections go to " + task.location() + ".");
     }
-
-    private void printRemark(String text) {
-        printer().print(err(), text, LinePrinter.event("remark").with("text", text));
-    }
 }

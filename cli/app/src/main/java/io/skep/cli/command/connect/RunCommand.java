@@ -3,7 +3,6 @@ package io.skep.cli.command.connect;
 import io.skep.cli.access.OneOffContainer;
 import io.skep.cli.access.SelectedTask;
 import io.skep.cli.operation.SwarmQuery;
-import io.skep.cli.report.LinePrinter;
 import io.skep.cli.report.Signals;
 import io.skep.cli.session.TopologyCommand;
 import io.skep.cli.session.UsesFlags;
@@ -196,9 +195,5 @@ public final class RunCommand extends TopologyCommand {
             printRemark(
                     "The container may be left behind: " + e.getMessage() + ". To remove it, run `skep run -clean`.");
         }
-    }
-
-    private void printRemark(String text) {
-        printer().print(err(), text, LinePrinter.event("remark").with("text", text));
     }
 }

@@ -181,9 +181,7 @@ public final class VolumeCommand extends CommandGroup {
 
         private ExitCode list(CommandSession session, Topology topology, LoadedTopology loaded)
                 throws InterruptedException {
-            State state = session.store()
-                    .load()
-                    .filter(found -> !found.resources().isEmpty())
+            State state = session.stateWithResources()
                     .orElseThrow(() -> new UserError("The state has no hosts and no swarm.", NextStep.skep("apply")));
             ReadContext context = refresh(session, loaded, state);
             VolumeBackups backups = VolumeBackups.of(context, state, topology, name);

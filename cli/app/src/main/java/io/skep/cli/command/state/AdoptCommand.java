@@ -96,8 +96,7 @@ public final class AdoptCommand extends TopologyCommand {
         HostLogin login = new HostLogin(
                 user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts), Optional.ofNullable(jump));
         if (terraform != null) {
-            return new TakeoverWorkflow(session, out, login, addresses, matches, options.variableInputs())
-                    .run(terraform);
+            return new TakeoverWorkflow(session, out, login, addresses, matches).run(terraform);
         }
         if (!matches.isEmpty()) {
             throw new UserError("-match needs -terraform.");

@@ -18,7 +18,6 @@ import io.skep.cli.takeover.TakeoverNotes;
 import io.skep.cli.takeover.VmHostBlocks;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Topology;
-import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.source.ModuleLock;
 import io.skep.plans.core.plan.StoredValues;
@@ -72,8 +71,7 @@ record TakeoverWorkflow(
         String outputFile,
         HostLogin login,
         List<String> managers,
-        Map<String, String> matches,
-        List<VariableInput> variables) {
+        Map<String, String> matches) {
 
     private static final int MAX_LISTED = 5;
     private static final List<String> LOCK_FILES = List.of(".terraform.lock.hcl", ModuleLock.FILE);
@@ -87,7 +85,7 @@ record TakeoverWorkflow(
         TerraformState source = read(location, terraform);
         terraform.requireCurrent(source);
         if (!source.withSecrets().isEmpty()
-                && !BackendConfig.current(skep, variables).encryption().isEnabled()) {
+                && !BackendConfig.current(skep, session.variableInputs()).encryption().isEnabled()) {
             return refuse(List.of(ProviderType.encryptionRequired(Wording.list(source.withSecrets(), MAX_LISTED))));
         }
         try (PendingFiles files = new PendingFiles(skep.directory(), session.dataDirectory())) {
