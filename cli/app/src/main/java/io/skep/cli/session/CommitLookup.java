@@ -1,6 +1,7 @@
 package io.skep.cli.session;
 
 import io.skep.cli.context.SkepCommand;
+import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanResult;
@@ -8,27 +9,19 @@ import io.skep.plans.local.GitCommit;
 import io.skep.plans.local.GitWorkTree;
 import io.skep.plans.resource.Kinds;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 
 /** Reads the topology's commit while a plan is made. Only a plan that changes a service waits for it. */
-record CommitLookup(FutureTask<Optional<GitCommit>> task) implements AutoCloseable {
+record CommitLookup(FanOut.Pending<Optional<GitCommit>, RuntimeException> task) implements AutoCloseable {
 
     static CommitLookup start(SkepCommand skep, PlanOptions options) {
-        FutureTask<Optional<GitCommit>> task = new FutureTask<>(() -> options.mode() == PlanOptions.Mode.NORMAL
+        return new CommitLookup(FanOut.start(() -> options.mode() == PlanOptions.Mode.NORMAL
                 ? GitWorkTree.commitOf(skep.directory(), skep.context().environment())
-                : Optional.empty());
-        Thread.startVirtualThread(task);
-        return new CommitLookup(task);
+                : Optional.empty()));
     }
 
     PlanResult addTo(PlanResult result) throws InterruptedException {
         Optional<Plan> plan = result.plan().filter(CommitLookup::changesService);
-        try {
-            return plan.isPresent() ? result.withPlan(plan.get().withCommit(task.get())) : result;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot read the Git commit", e.getCause());
-        }
+        return plan.isPresent() ? result.withPlan(plan.get().withCommit(task.get())) : result;
     }
 
     private static boolean changesService(Plan plan) {
@@ -37,6 +30,6 @@ record CommitLookup(FutureTask<Optional<GitCommit>> task) implements AutoCloseab
 
     @Override
     public void close() {
-        task.cancel(/* mayInterruptIfRunning= */ true);
+        task.close();
     }
 }

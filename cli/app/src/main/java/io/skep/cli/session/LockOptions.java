@@ -4,13 +4,12 @@ import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The options that control state locking. */
 public final class LockOptions {
-    private static final Pattern DURATION = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
+    private static final Pattern DURATION = Pattern.compile("(\\d+h)?(\\d+m)?(\\d+s)?");
 
     @Option(
             names = "--lock",
@@ -33,24 +32,16 @@ public final class LockOptions {
     }
 
     public Duration timeout() {
-        Matcher matcher = DURATION.matcher(timeout);
-        if (timeout.isEmpty() || !matcher.matches()) {
+        if (timeout.isEmpty() || !DURATION.matcher(timeout).matches()) {
             throw new UserError(
                     "Invalid value -lock-timeout=" + timeout + ": expected a duration such as 30s, 5m or 1h30m.");
         }
-        return Duration.ofHours(parseGroup(matcher, 1))
-                .plusMinutes(parseGroup(matcher, 2))
-                .plusSeconds(parseGroup(matcher, 3));
+        return Duration.parse("PT" + timeout);
     }
 
     /** Acquires the state lock, unless locking is disabled with {@code -lock=false}. */
     public StateLock acquire(StateStore store, String operation) throws InterruptedException {
         Duration lockTimeout = timeout();
         return lock ? store.lock(operation, lockTimeout) : () -> {};
-    }
-
-    private static long parseGroup(Matcher matcher, int group) {
-        String digits = matcher.group(group);
-        return digits == null ? 0 : Long.parseLong(digits);
     }
 }

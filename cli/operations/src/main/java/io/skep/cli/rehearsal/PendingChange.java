@@ -147,12 +147,7 @@ public record PendingChange(Topology topology, State state, Plan plan, ValueReso
 
     /** Returns the value with the real resources' outputs in place of references to them. */
     Value resolve(Value value) {
-        return new DeferredValues(
-                        resolver,
-                        address -> state.resource(address)
-                                .map(ResourceState::outputs)
-                                .orElse(Entries.NONE))
-                .resolveKnown(value);
+        return DeferredValues.ofState(resolver, state).resolveKnown(value);
     }
 
     /** Returns a resource of the topology. A service gets the digest that the plan pinned its image to. */

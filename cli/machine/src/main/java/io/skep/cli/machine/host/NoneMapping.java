@@ -1,8 +1,8 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.cloud.CloudFlags;
 import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
@@ -26,8 +26,7 @@ final class NoneMapping implements DriverMapping {
     public void configure(MachineConfig machine, ParsedArguments arguments) {
         String url = arguments.text("url");
         if (url.isEmpty()) {
-            throw MachineError.failed(
-                    "Error setting machine configuration from flags provided: --url option is required when no driver is selected");
+            throw CloudFlags.invalid("--url option is required when no driver is selected");
         }
         machine.put(url, DRIVER_BLOCK, "URL");
         machine.put(url.replaceFirst("^[a-z]+://", ""), DRIVER_BLOCK, "IPAddress");
