@@ -1,9 +1,9 @@
 package io.skep.cli.adopt;
 
 import io.skep.cli.takeover.SwarmFiles;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value;
 import io.skep.swarm.engineapi.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Renders the summary that {@code skep adopt} prints: the number of resources of each kind, the attributes that were
@@ -21,36 +22,25 @@ public record AdoptReport(SwarmFiles files) {
 
     /** Returns the summary as text. */
     public String text() {
-        StringBuilder text = new StringBuilder("Attributes written:\n");
-        summarizeByKind()
-                .forEach((kind, summary) -> text.append("  ")
-                        .append(kind)
-                        .append(" (")
-                        .append(summary.count)
-                        .append("): ")
-                        .append(summary.paths.isEmpty() ? "defaults only" : String.join(", ", summary.paths))
-                        .append('\n'));
-        if (!files.secrets().isEmpty()) {
-            text.append("\nValues that may be secrets, and what stands for them:\n");
-            files.secrets().forEach(line -> text.append("  ").append(line).append('\n'));
-        }
-        if (!files.variables().isEmpty()) {
-            text.append("  ")
-                    .append(SwarmFiles.VARIABLES)
-                    .append(" sets the variables, in clear. .gitignore lists it.\n");
-        }
-        if (!files.literalAddresses().isEmpty()) {
-            text.append(
-                    "\nAddresses of VMs, written as text. Put the reference in its place, or it goes stale when the VM is replaced:\n");
-            files.literalAddresses()
-                    .forEach(line -> text.append("  ").append(line).append('\n'));
-        }
-        List<String> notAdopted = notAdopted();
-        if (!notAdopted.isEmpty()) {
-            text.append("\nNot added to the topology, and left unchanged:\n");
-            notAdopted.forEach(line -> text.append("  ").append(line).append('\n'));
-        }
-        return text.toString();
+        String variables = files.variables().isEmpty()
+                ? ""
+                : "  " + SwarmFiles.VARIABLES + " sets the variables, in clear. .gitignore lists it.\n";
+        return "Attributes written:\n" + summarizeByKind()
+                + section("Values that may be secrets, and what stands for them", files.secrets())
+                + variables
+                + section(
+                        "Addresses of VMs, written as text. Put the reference in its place, or it goes stale when the VM is replaced",
+                        files.literalAddresses())
+                + section("Not added to the topology, and left unchanged", notAdopted());
+    }
+
+    /** Returns a blank line, the title and the indented lines, or nothing if there are no lines. */
+    static String section(String title, List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : lines.stream()
+                        .map(line -> "  " + line + "\n")
+                        .collect(Collectors.joining("", "\n" + title + ":\n", ""));
     }
 
     /** Returns one line for each part of the live swarm that the generated topology does not describe. */
@@ -69,20 +59,18 @@ public record AdoptReport(SwarmFiles files) {
         return notAdopted;
     }
 
-    /** How many resources of one kind were adopted, and the paths of the attributes that any of them sets. */
-    private record KindSummary(int count, SortedSet<String> paths) {}
-
-    private SortedMap<String, KindSummary> summarizeByKind() {
-        TreeMap<String, KindSummary> summaries = new TreeMap<>();
-        for (AdoptedResource resource : resources()) {
+    /** Returns a line for each kind: how many resources were adopted, and the attributes that any of them sets. */
+    private String summarizeByKind() {
+        SortedMap<String, List<AdoptedResource>> byKind = resources().stream()
+                .collect(Collectors.groupingBy(resource -> resource.address().kind(), TreeMap::new, Collectors.toList()));
+        StringBuilder text = new StringBuilder();
+        byKind.forEach((kind, resources) -> {
             SortedSet<String> paths = new TreeSet<>();
-            collectPaths("", resource.body(), resource, paths);
-            summaries.merge(resource.address().kind(), new KindSummary(1, paths), (first, second) -> {
-                first.paths.addAll(second.paths);
-                return new KindSummary(first.count + second.count, first.paths);
-            });
-        }
-        return summaries;
+            resources.forEach(resource -> collectPaths("", resource.body(), resource, paths));
+            String attributes = paths.isEmpty() ? "defaults only" : String.join(", ", paths);
+            text.append("  " + kind + " (" + resources.size() + "): " + attributes + "\n");
+        });
+        return text.toString();
     }
 
     private List<AdoptedResource> resources() {

@@ -1,5 +1,7 @@
 package io.skep.cli.adopt;
 
+import static io.skep.cli.adopt.AdoptReport.section;
+
 import io.skep.cli.takeover.SwarmFiles;
 import io.skep.cli.takeover.VmHostBlocks;
 import io.skep.plans.provider.terraform.Retirement;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Collects and renders the summary that {@code skep adopt -terraform} prints. Not thread-safe. */
 public final class TakeoverReport {
@@ -108,13 +109,5 @@ public final class TakeoverReport {
                                         "2. " + program + " apply",
                                         "3. " + Retirement.ADVICE))
                         .stripTrailing();
-    }
-
-    private static String section(String title, List<String> lines) {
-        return lines.isEmpty()
-                ? ""
-                : lines.stream()
-                        .map(line -> "  " + line + "\n")
-                        .collect(Collectors.joining("", "\n" + title + ":\n", ""));
     }
 }

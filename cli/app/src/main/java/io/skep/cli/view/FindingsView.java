@@ -3,13 +3,13 @@ package io.skep.cli.view;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextWidth;
+import io.skep.cli.view.diff.CompactRows;
 import io.skep.plans.core.apply.ApplyResult;
-import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
 import io.skep.plans.core.state.RunFinding.Thing;
 import io.skep.plans.core.state.RunFinding.Verdict;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.text.Wording;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +26,6 @@ public final class FindingsView {
 
     private static final int MAX_PLAIN_LINES = 20;
     private static final int MAX_NAMES = 5;
-
-    /** Puts worker-2 before worker-10. */
-    private static final Comparator<String> BY_NAME_AND_INDEX = Comparator.comparing(
-                    (String name) -> name.replaceFirst("\\d+$", ""))
-            .thenComparingInt(String::length)
-            .thenComparing(Comparator.naturalOrder());
 
     /** What needs the user's attention comes last, where it stays on the screen. */
     private static final List<Verdict> ORDER = List.of(
@@ -105,7 +99,7 @@ public final class FindingsView {
 
     private static String describe(List<RunFinding> alike) {
         List<String> names =
-                alike.stream().map(RunFinding::name).sorted(BY_NAME_AND_INDEX).toList();
+                alike.stream().map(RunFinding::name).sorted(CompactRows.BY_NAME_AND_NUMBER).toList();
         return plural(alike.getFirst())
                 .filter(_ -> alike.size() > 1)
                 .map(clause -> alike.size() + " " + clause + ": " + Wording.list(names, MAX_NAMES))

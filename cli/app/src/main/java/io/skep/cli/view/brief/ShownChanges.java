@@ -83,7 +83,8 @@ public final class ShownChanges {
                         .allMatch(change.getClass()::isInstance));
     }
 
-    private boolean isNews(Change change) {
+    /** Returns whether a change is worth showing: it has an action, or its resource is moved or imported. */
+    public boolean isNews(Change change) {
         return !change.address().is(Kinds.PROVIDER)
                 && (!(change instanceof Change.NoOp)
                         || plan.metadata().imports().containsKey(change.address())

@@ -1,5 +1,6 @@
 package io.skep.cli.view.brief;
 
+import io.skep.cli.view.diff.ValueLayout;
 import io.skep.drivers.registry.Drivers;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.ResourceTypes;
@@ -10,8 +11,8 @@ import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.NodeDocument;
 import java.util.ArrayList;
@@ -73,11 +74,11 @@ record WrittenValues(ResourceTypes types) {
             Optional<Nested> block = schema.block(name);
             Value byDefault =
                     schema.attribute(name).map(Attribute::defaultValue).orElse(Value.NOTHING);
-            boolean isDefault = value.equals(byDefault) || (isEmpty(value) && isEmpty(byDefault));
+            boolean isDefault = value.equals(byDefault) || (ValueLayout.isEmpty(value) && ValueLayout.isEmpty(byDefault));
             if (block.isPresent() && value instanceof Entries fields) {
                 // A block counts even if it is empty, as "tls {}" does.
                 written.put(name, withoutDefaults(fields, block.get().schema()));
-            } else if (block.isPresent() && !isEmpty(value)) {
+            } else if (block.isPresent() && !ValueLayout.isEmpty(value)) {
                 written.put(name, eachWithoutDefaults(value, block.get().schema()));
             } else if (!isDefault) {
                 written.put(name, isSize(schema, name) ? withUnit(value) : value);
@@ -107,13 +108,6 @@ record WrittenValues(ResourceTypes types) {
         return steps == 0 ? size : Values.text((amount >> (steps * BITS_PER_UNIT)) + UNITS.substring(steps - 1, steps));
     }
 
-    private static boolean isEmpty(Value value) {
-        return value instanceof Value.Nothing
-                || value.equals(Entries.NONE)
-                || (value instanceof Value.Items(var items) && items.isEmpty())
-                || (value instanceof Value.Unique(var members) && members.isEmpty());
-    }
-
     /**
      * Merges a host's {@code settings} and {@code access}, because the user writes both in the driver block. Drops a
      * name that repeats the address.
@@ -136,7 +130,7 @@ record WrittenValues(ResourceTypes types) {
             GENERIC_DEFAULTS.entries().forEach(given::remove);
             settings = new Entries(given);
         }
-        return named.with("access", Value.NOTHING).with("settings", isEmpty(settings) ? Value.NOTHING : settings);
+        return named.with("access", Value.NOTHING).with("settings", ValueLayout.isEmpty(settings) ? Value.NOTHING : settings);
     }
 
     private static boolean isMapOrUnset(Value value) {
@@ -190,6 +184,6 @@ record WrittenValues(ResourceTypes types) {
         Value written = new Value.Items(Values.itemsOf(service, "constraints").stream()
                 .filter(item -> !derived.contains(item))
                 .toList());
-        return service.with("constraints", isEmpty(written) ? Value.NOTHING : written);
+        return service.with("constraints", ValueLayout.isEmpty(written) ? Value.NOTHING : written);
     }
 }

@@ -30,7 +30,7 @@ public final class CompactRows {
     private static final int SHORT_ENTRY = 18;
 
     /** Puts worker-2 before worker-10. */
-    private static final Comparator<String> BY_NAME_AND_NUMBER = Comparator.comparing(
+    public static final Comparator<String> BY_NAME_AND_NUMBER = Comparator.comparing(
                     (String name) -> name.replaceFirst("\\d+$", ""))
             .thenComparingInt(String::length)
             .thenComparing(Comparator.naturalOrder());

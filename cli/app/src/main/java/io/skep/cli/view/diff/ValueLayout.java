@@ -8,7 +8,7 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
 
 /** Decides whether a value is rendered on one line or on several, and treats lists and sets alike. */
-final class ValueLayout {
+public final class ValueLayout {
     private static final int MAX_INLINE_LIST_WIDTH = 60;
 
     private ValueLayout() {}
@@ -34,7 +34,7 @@ final class ValueLayout {
     }
 
     /** Returns whether a value is null, an empty list or an empty map. */
-    static boolean isEmpty(Value value) {
+    public static boolean isEmpty(Value value) {
         return switch (value) {
             case Value.Nothing _ -> true;
             case Entries(var entries) -> entries.isEmpty();

@@ -62,7 +62,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             case Change.Forget forget -> forget.reason();
         };
         List<String> notes = because(reason);
-        causes(change).forEach(cause -> notes.addAll(because(cause)));
+        InducedCauses.describe(change.address(), change.differences()).forEach(cause -> notes.addAll(because(cause)));
         if (change instanceof Change.Update update) {
             notes.addAll(Diffing.of(types.of(update.address())).notes(update));
         }
@@ -91,16 +91,23 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
             notes.add("the old object will not be destroyed, because its lifecycle has destroy = false");
         }
         if (change instanceof Change.NoOp || change instanceof Change.Update || change instanceof Change.Replace) {
-            Address previousAddress = metadata.moves().get(change.address());
-            if (previousAddress != null) {
-                notes.add("moved from " + ControlCharacters.escapeName(previousAddress));
-            }
-            String importId = metadata.imports().get(change.address());
-            if (importId != null) {
-                notes.add("imported from \"" + ControlCharacters.escapeName(importId) + "\"");
-            }
+            origins(change, metadata).forEach(origin -> notes.add(ControlCharacters.escapeName(origin)));
         }
         return new ChangeDescription(change.symbol(), action, notes, plannedRows(change));
+    }
+
+    /** Returns a mutable list of notes on where a resource is moved or imported from. They are not escaped. */
+    static List<String> origins(Change change, PlanMetadata metadata) {
+        List<String> notes = new ArrayList<>();
+        Address previousAddress = metadata.moves().get(change.address());
+        if (previousAddress != null) {
+            notes.add("moved from " + previousAddress);
+        }
+        String importId = metadata.imports().get(change.address());
+        if (importId != null) {
+            notes.add("imported from \"" + importId + "\"");
+        }
+        return notes;
     }
 
     private static boolean endsRollback(Change change) {
@@ -124,15 +131,6 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         return delete.reason().equals(Change.Delete.TEARDOWN_REASON) ? "" : delete.reason();
     }
 
-    private static List<String> causes(Change change) {
-        List<Difference> differences = switch (change) {
-            case Change.Update update -> update.differences();
-            case Change.Replace replace -> replace.differences();
-            case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
-        };
-        return InducedCauses.describe(change.address(), differences);
-    }
-
     private static Optional<List<DiffRow>> plannedRows(Change change) {
         return switch (change) {
             case Change.Update update -> ownRows(change, update.differences(), update.after());
@@ -141,7 +139,7 @@ record ChangeDescription(String symbol, String action, List<String> notes, Optio
         };
     }
 
-    /** Returns the rows without the {@link #causes}, or empty if those tell the whole change. */
+    /** Returns the rows without the {@link InducedCauses}, or empty if those tell the whole change. */
     private static Optional<List<DiffRow>> ownRows(Change change, List<Difference> differences, Entries after) {
         List<Difference> own = differences.stream()
                 .filter(difference -> difference.inducedBy().isEmpty())

@@ -5,9 +5,7 @@ import io.skep.cli.terminal.ControlCharacters;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.plan.PlanMetadata;
-import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Renders a change on one line: its symbol, its address, and the changed attributes or the reason for the change. */
@@ -30,15 +28,7 @@ final class ChangeLineRenderer {
     }
 
     private List<String> notes(Change change) {
-        List<String> notes = new ArrayList<>();
-        Address previousAddress = metadata.moves().get(change.address());
-        if (previousAddress != null) {
-            notes.add("moved from " + previousAddress);
-        }
-        String importId = metadata.imports().get(change.address());
-        if (importId != null) {
-            notes.add("imported from \"" + importId + "\"");
-        }
+        List<String> notes = ChangeDescription.origins(change, metadata);
         String detail = describe(change);
         if (!detail.isEmpty()) {
             notes.add(detail);

@@ -71,7 +71,8 @@ public final class PlanView {
         this.changeView = new ChangeView(types, style, plan.metadata(), detail != PlanDetail.FULL, width);
         this.lineRenderer = new ChangeLineRenderer(style, plan.metadata());
         this.shown = new ShownChanges(plan, types);
-        this.visible = visibleChanges(plan, detail == PlanDetail.SHORT ? shown.listed() : plan.changes());
+        List<Change> listed = detail == PlanDetail.SHORT ? shown.listed() : plan.changes();
+        this.visible = listed.stream().filter(shown::isNews).toList();
     }
 
     /**
@@ -344,17 +345,6 @@ public final class PlanView {
 
     private static boolean isRemoval(Change change) {
         return change instanceof Change.Delete || change instanceof Change.Forget;
-    }
-
-    /** Returns the changes to show: those that have an action, and those that are moved or imported. */
-    private static List<Change> visibleChanges(Plan plan, List<Change> changes) {
-        SortedMap<Address, Address> moves = plan.metadata().moves();
-        return changes.stream()
-                .filter(change -> !change.address().is(Kinds.PROVIDER))
-                .filter(change -> !(change instanceof Change.NoOp)
-                        || plan.metadata().imports().containsKey(change.address())
-                        || moves.containsKey(change.address()))
-                .toList();
     }
 
     private List<DiffRow> outputRows(SortedMap<String, Value> before) {
