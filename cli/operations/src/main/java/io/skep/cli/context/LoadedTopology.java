@@ -2,7 +2,6 @@ package io.skep.cli.context;
 
 import io.skep.cli.components.Components;
 import io.skep.cli.warning.WarningSelection;
-import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.EvaluationStatus;
 import io.skep.plans.core.config.Topology;
@@ -39,7 +38,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.WorkspaceFiles;
 import io.skep.plans.warning.ProviderWarnings;
 import io.skep.plans.warning.TopologyWarnings;
-import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -288,14 +286,7 @@ public record LoadedTopology(
             secrets.putAll(readSensitiveVariables(
                     skep, components, plan.sources(), plan.variables(), inputs, new Diagnostics()));
         }
-        ValueResolver resolver = MountedFiles.resolver(
-                plan.sources(),
-                new TopologyValueResolver(
-                        skep.directory(),
-                        skep.environment(),
-                        skep.providerCatalog(),
-                        List.of(new EnvFileSecrets(skep.directory())),
-                        () -> secrets));
+        ValueResolver resolver = MountedFiles.resolver(plan.sources(), skep.resolver(() -> secrets));
         new TopologySecrets(skep.context()).learn(plan, secrets.values(), resolver);
         return resolver;
     }
@@ -358,13 +349,8 @@ public record LoadedTopology(
             Map<String, Value> savedValues,
             Collection<VariableInput> commandLineInputs) {
         Diagnostics alreadyReported = new Diagnostics(); // reported when the topology was read
-        return new TopologyValueResolver(
-                skep.directory(),
-                skep.environment(),
-                skep.providerCatalog(),
-                List.of(new EnvFileSecrets(skep.directory())),
-                () -> readSensitiveVariables(
-                        skep, components, sources, savedValues, commandLineInputs, alreadyReported));
+        return skep.resolver(() ->
+                readSensitiveVariables(skep, components, sources, savedValues, commandLineInputs, alreadyReported));
     }
 
     private static SortedMap<String, Value> readSensitiveVariables(

@@ -5,9 +5,11 @@ import static io.skep.plans.remote.Command.quoteAll;
 import io.skep.cli.warning.ConsentGate;
 import io.skep.cli.warning.WarningLine;
 import io.skep.drivers.registry.BundledServices;
+import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.ProviderCatalog;
 import io.skep.plans.core.config.VariableInput;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.secret.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.state.State;
@@ -22,14 +24,18 @@ import io.skep.plans.provider.protocol.Providers;
 import io.skep.plans.provider.protocol.SchemaCache;
 import io.skep.plans.text.Inspection;
 import io.skep.plans.text.Wording;
+import io.skep.plans.text.value.Value;
+import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -95,18 +101,7 @@ public abstract class SkepCommand {
 
     /** Returns a command that works in another workspace of the same directory, with its own output. */
     public SkepCommand inWorkspace(String name, CommandContext outputs) {
-        SkepCommand skep = create(
-                chdir(),
-                commandName(),
-                new CommandContext(
-                        outputs.in(),
-                        outputs.out(),
-                        outputs.err(),
-                        context.environment(),
-                        outputs.terminal(),
-                        context.clock(),
-                        context.components(),
-                        context.redactor()));
+        SkepCommand skep = create(chdir(), commandName(), outputs);
         skep.nameWorkspace(name);
         return skep;
     }
@@ -256,6 +251,16 @@ public abstract class SkepCommand {
 
     public ProviderCatalog providerCatalog() {
         return new ProviderBlocks(providers());
+    }
+
+    /** Returns a resolver of the topology's unknown and sensitive values. It loads the variables when it needs them. */
+    public ValueResolver resolver(Supplier<SortedMap<String, Value>> sensitiveVariables) {
+        return new TopologyValueResolver(
+                directory(),
+                environment(),
+                providerCatalog(),
+                List.of(new EnvFileSecrets(directory())),
+                sensitiveVariables);
     }
 
     /** Stops the providers that this command has started. */

@@ -49,11 +49,6 @@ public final class TopologyReference {
         }
     }
 
-    /** Returns the entry with this full name. */
-    public Optional<ReferenceEntry> at(String path) {
-        return entries.stream().filter(entry -> entry.path().equals(path)).findFirst();
-    }
-
     /** Returns every entry whose full name is this one, or ends with it. */
     public List<ReferenceEntry> named(String name) {
         return entries.stream()

@@ -26,7 +26,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.ProviderWarnings;
-import io.skep.plans.warning.WarningType;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -204,14 +203,12 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
         List<Diagnostic> warnings = new ArrayList<>();
         warn(
                 warnings,
-                ProviderWarnings.TERRAFORM_STATE_MISMATCH,
                 "Terraform state may be stale",
                 taken.stream().filter(address -> observed.get(address) instanceof Observed.Absent),
                 "These no longer exist, so the plan creates them again",
                 "If a newer state exists, take that over before you apply. Also check the providers' account and region.");
         warn(
                 warnings,
-                ProviderWarnings.TERRAFORM_STATE_MISMATCH,
                 "Terraform state is half applied",
                 taken.stream()
                         .filter(address -> address.isDeposed()
@@ -223,7 +220,6 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
                 "To keep a tainted object, run `tofu untaint` for it, and then this command again.");
         warn(
                 warnings,
-                ProviderWarnings.TERRAFORM_STATE_MISMATCH,
                 "Terraform state is half applied or stale",
                 declared.stream()
                         .filter(address -> Kinds.isProviderResource(address.kind())
@@ -233,7 +229,6 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
                 "Check that the state is the newest, and that skep gets the same -var and -var-file as Terraform.");
         warn(
                 warnings,
-                ProviderWarnings.TERRAFORM_STATE_MISMATCH,
                 "Terraform state differs from the files",
                 taken.stream()
                         .filter(address -> !address.isDeposed()
@@ -243,7 +238,6 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
                 "Check that the files are the newest, and that skep gets the same -var and -var-file as Terraform.");
         warn(
                 warnings,
-                ProviderWarnings.TERRAFORM_STATE_MISMATCH,
                 "Changes are pending",
                 planned.plan().stream()
                         .flatMap(plan -> plan.changes().stream())
@@ -264,15 +258,11 @@ public record TakeoverNotes(PlanResult planned, List<SourceFile> files, Path dir
     }
 
     private static void warn(
-            List<Diagnostic> warnings,
-            WarningType type,
-            String summary,
-            Stream<Address> addresses,
-            String detail,
-            String hint) {
+            List<Diagnostic> warnings, String summary, Stream<Address> addresses, String detail, String hint) {
         List<Address> listed = addresses.toList();
         if (!listed.isEmpty()) {
-            warnings.add(type.about(listed, detail + ": " + Wording.list(listed, MAX_LISTED) + ".")
+            warnings.add(ProviderWarnings.TERRAFORM_STATE_MISMATCH
+                    .about(listed, detail + ": " + Wording.list(listed, MAX_LISTED) + ".")
                     .withSummary(summary)
                     .withHint(hint));
         }

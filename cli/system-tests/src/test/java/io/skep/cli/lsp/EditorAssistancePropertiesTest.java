@@ -61,7 +61,10 @@ class EditorAssistancePropertiesTest {
         int fields = 0;
         for (String name : reference.namesIn(path)) {
             String inner = path + "." + name;
-            ReferenceEntry entry = reference.at(inner).orElseThrow();
+            ReferenceEntry entry = reference.named(inner).stream()
+                    .filter(found -> found.path().equals(inner))
+                    .findFirst()
+                    .orElseThrow();
             assertThat(offered).as(path).contains(name);
             assertThat(editor.hover(indented(opening + "‸" + name))).as(inner).startsWith(name + ": ");
             if (entry instanceof ReferenceEntry.AttributeEntry) {

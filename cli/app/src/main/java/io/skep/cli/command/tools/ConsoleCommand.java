@@ -5,7 +5,6 @@ import io.skep.cli.session.EvaluatingCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.Terminal;
 import io.skep.cli.view.diff.OutputView;
-import io.skep.plans.core.apply.TopologyValueResolver;
 import io.skep.plans.core.config.eval.expression.ExpressionSession;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.runtime.DeferredValues;
@@ -18,13 +17,11 @@ import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.value.Value;
-import io.skep.swarm.stack.compose.variables.EnvFileSecrets;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
@@ -46,12 +43,7 @@ public final class ConsoleCommand extends EvaluatingCommand {
         DiagnosticRenderer renderer = terminal.diagnosticRenderer(Sources.NONE);
         Diagnostics diagnostics = new Diagnostics();
         DeferredValues state = DeferredValues.ofState(
-                new TopologyValueResolver(
-                        skep().directory(),
-                        skep().environment(),
-                        skep().providerCatalog(),
-                        List.of(new EnvFileSecrets(skep().directory())),
-                        TreeMap::new),
+                skep().resolver(TreeMap::new),
                 skep().state().orElseGet(() -> State.empty(/* lineage= */ "", /* topology= */ "")));
         ExpressionSession expressions = new TopologyReader(
                         context.components().get().blocks(), skep().environment(), diagnostics)
