@@ -31,6 +31,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Risk;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.hook.RunHook;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.swarm.manager.Autolock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -107,9 +109,7 @@ public final class CommandRun {
         return session.withoutNeedingVariables((topology, loaded) -> {
             session.announceWorkspace();
             CommandRun run = new CommandRun(session, topology, loaded, locking);
-            if (session.store()
-                    .load()
-                    .filter(state -> !state.resources().isEmpty())
+            if (session.stateWithResources()
                     .isEmpty()) {
                 run.print("The state has no hosts and no swarm.");
                 run.advise(NextStep.skep("apply"));
@@ -156,6 +156,15 @@ public final class CommandRun {
     /** Loads the state and reads its resources. The result serves one {@link #execute}. */
     public AppliedCluster refresh() throws InterruptedException {
         return new CommandOperation(operationContext()).refresh(state());
+    }
+
+    /** Runs a read that comes before any step. If it fails, the command ends with {@code outcome} and the reason. */
+    public <T> T read(String outcome, RetryPolicy.Probe<T, RemoteException> read) throws InterruptedException {
+        try {
+            return read.run();
+        } catch (RemoteException e) {
+            throw new UserError(outcome + ": " + e.getMessage(), e);
+        }
     }
 
     /**
