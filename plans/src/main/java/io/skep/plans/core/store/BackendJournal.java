@@ -24,7 +24,12 @@ final class BackendJournal implements Journal {
     private final Backend.Appender appender;
     private final LockFence fence;
     private final Consumer<State> snapshotWriter;
-    private final RunRecorder recorder;
+    private final RunHistory history;
+    private final Pace clock;
+    private final RunProgress progress = new RunProgress();
+
+    /** The history's record of the run that this process is making. */
+    private RunRecord run;
 
     BackendJournal(
             long serial,
@@ -32,8 +37,12 @@ final class BackendJournal implements Journal {
             Backend.Appender appender,
             LockFence fence,
             Consumer<State> snapshotWriter,
-            RunRecorder recorder) {
-        this.recorder = recorder;
+            RunHistory history,
+            Pace clock,
+            RunRecord run) {
+        this.history = history;
+        this.clock = clock;
+        this.run = run;
         this.serial = serial;
         this.writer = writer;
         this.appender = appender;
@@ -48,24 +57,25 @@ final class BackendJournal implements Journal {
 
     @Override
     public synchronized void announce(List<RunChange> planned) {
-        recorder.start(planned);
+        run = run.withChanges(planned);
+        history.write(run);
     }
 
     @Override
     public synchronized void report(List<RunFinding> findings) {
-        recorder.note(findings);
+        run = run.withFindings(findings);
     }
 
     @Override
     public synchronized void reportImage(Address service, String image) {
-        recorder.noteImage(service, image);
+        run = run.withImage(service, image);
     }
 
     @Override
     public synchronized void append(List<JournalEntry> entries) {
         fence.checkHeld();
         appender.append(writer.encode(entries));
-        recorder.observe(entries);
+        entries.forEach(progress::add); // Only in memory, so that steps do not wait for the history.
         fence.checkHeld();
     }
 
@@ -75,45 +85,8 @@ final class BackendJournal implements Journal {
         fence.checkHeld();
         // Finish the history's record before writing the snapshot. The next run completes an unfinished record only if
         // the snapshot is missing, so a kill in the other order would leave the record unfinished for good.
-        recorder.finish();
+        history.write(run.withProgress(progress, Optional.of(clock.now())));
         snapshotWriter.accept(state);
         fence.checkHeld();
-    }
-
-    /** Writes the history's record of the run that this process is making. Not thread-safe. */
-    static final class RunRecorder {
-
-        private final RunHistory history;
-        private final Pace clock;
-        private final RunProgress progress = new RunProgress();
-        private RunRecord run;
-
-        RunRecorder(RunHistory history, Pace clock, RunRecord run) {
-            this.history = history;
-            this.clock = clock;
-            this.run = run;
-        }
-
-        void start(List<RunChange> planned) {
-            run = run.withChanges(planned);
-            history.write(run);
-        }
-
-        /** Notes entries that are in the journal. It writes nothing, so that steps do not wait for the history. */
-        void observe(List<JournalEntry> entries) {
-            entries.forEach(progress::add);
-        }
-
-        void note(List<RunFinding> findings) {
-            run = run.withFindings(findings);
-        }
-
-        void noteImage(Address service, String image) {
-            run = run.withImage(service, image);
-        }
-
-        void finish() {
-            history.write(run.withProgress(progress, Optional.of(clock.now())));
-        }
     }
 }

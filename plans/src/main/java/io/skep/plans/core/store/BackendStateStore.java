@@ -16,7 +16,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateFilter;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
-import io.skep.plans.core.store.BackendJournal.RunRecorder;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
@@ -170,7 +169,9 @@ public class BackendStateStore implements StateStore {
                 appender,
                 fence(),
                 this::writeSnapshot,
-                recorder(serial, opened));
+                history,
+                clock,
+                newRun(serial, opened));
         journal.append(List.of(opened));
         changeListener.run();
         return keys.map(sharedKeys -> sharedKeys.withKeyUpload(journal, state, fence()))
@@ -401,10 +402,6 @@ public class BackendStateStore implements StateStore {
     /** Returns the location of the state, for messages. */
     public final String location() {
         return backend.location();
-    }
-
-    private RunRecorder recorder(long serial, JournalEntry.Opened opened) {
-        return new RunRecorder(history, clock, newRun(serial, opened));
     }
 
     private RunRecord newRun(long serial, JournalEntry.Opened opened) {
