@@ -66,14 +66,7 @@ final class JournalWriter implements ReleaseJournal {
 
     JournalWriter(Journal journal, State state, String topology) {
         this.journal = journal;
-        this.stateBuilder = new StateBuilder(new State(
-                state.lineage(),
-                journal.serial(),
-                topology,
-                state.resources(),
-                state.outputs(),
-                state.releases(),
-                state.protections()));
+        this.stateBuilder = new StateBuilder(state.withHeader(state.lineage(), journal.serial(), topology));
     }
 
     /** Appends the entries in order and blocks until they are durable and reflected in the state. */

@@ -75,6 +75,10 @@ public record ResourceState(
         return new ResourceState(address, spec, outputs.updatedWith(newOutputs), dependencies, status, pendingSerial);
     }
 
+    public ResourceState withSpec(Entries newSpec) {
+        return new ResourceState(address, newSpec, outputs, dependencies, status, pendingSerial);
+    }
+
     /**
      * Returns the state after one of the resource's steps has failed, so that a retry starts over instead of resuming.
      */

@@ -107,7 +107,7 @@ public final class ExposedSecrets {
                     && desired.filter(resource -> exposesFile(stored, resource.spec()))
                             .isPresent()) {
                 // The old config stays in the state until it is removed, which a failed rollout puts off.
-                entries.add(new JournalEntry.Settled(withSpec(stored, SecretMasking.maskContent(stored.spec()))));
+                entries.add(new JournalEntry.Settled(stored.withSpec(SecretMasking.maskContent(stored.spec()))));
             }
         }));
         return entries;
@@ -160,15 +160,5 @@ public final class ExposedSecrets {
     /** An earlier version of a mounted file is as sensitive as the present one, with which it shares most lines. */
     private static boolean exposesFile(ResourceState stored, Entries desired) {
         return MountedFiles.pathIn(desired).isPresent() && MountedFiles.hasClearContent(stored.spec());
-    }
-
-    private static ResourceState withSpec(ResourceState stored, Entries spec) {
-        return new ResourceState(
-                stored.address(),
-                spec,
-                stored.outputs(),
-                stored.dependencies(),
-                stored.status(),
-                stored.pendingSerial());
     }
 }

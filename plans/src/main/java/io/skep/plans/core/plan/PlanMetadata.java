@@ -44,18 +44,7 @@ public record PlanMetadata(
         Optional<GitCommit> commit) {
 
     /** The metadata of a plan that consists only of changes. */
-    public static final PlanMetadata NONE = new PlanMetadata(
-            PlanOptions.Mode.NORMAL,
-            /* refreshSkipped= */ false,
-            List.of(),
-            new TreeMap<>(),
-            new TreeMap<>(),
-            List.of(),
-            Entries.NONE,
-            Selection.ALL,
-            new TreeMap<>(),
-            Omissions.NONE,
-            Optional.empty());
+    public static final PlanMetadata NONE = withOnly(PlanOptions.Mode.NORMAL, Entries.NONE);
 
     public PlanMetadata {
         stateUpdates = List.copyOf(stateUpdates);
@@ -89,8 +78,12 @@ public record PlanMetadata(
 
     /** Returns the metadata of a plan whose steps a command has chosen. */
     public static PlanMetadata ofCommand(Entries forecasts) {
+        return withOnly(PlanOptions.Mode.COMMAND, forecasts);
+    }
+
+    private static PlanMetadata withOnly(PlanOptions.Mode mode, Entries forecasts) {
         return new PlanMetadata(
-                PlanOptions.Mode.COMMAND,
+                mode,
                 /* refreshSkipped= */ false,
                 List.of(),
                 new TreeMap<>(),

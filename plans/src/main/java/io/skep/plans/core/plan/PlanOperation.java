@@ -75,8 +75,8 @@ public final class PlanOperation {
             // Whatever was read before the lock was taken may be out of date.
             context.hosts().forgetReadings();
             Optional<State> stored = context.store().load();
-            State loaded = stored.orElseGet(() ->
-                    new State(context.lineageGenerator().get(), 0, topology.name(), new TreeMap<>(), new TreeMap<>()));
+            State loaded = stored.orElseGet(
+                    () -> State.empty(context.lineageGenerator().get(), topology.name()));
             Readings reads = new Readings();
             State state = options.isDestroy() && hasComputedProtection(topology)
                     ? StoredValues.withCurrentData(topology, loaded, /* fallsBackToState= */ false, context)

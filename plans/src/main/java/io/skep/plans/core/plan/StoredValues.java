@@ -75,14 +75,7 @@ public final class StoredValues {
                     resources.put(resource.address(), dataSourceState(resource, read, stored, fallsBackToState));
                 }
             }
-            state = new State(
-                    stored.lineage(),
-                    stored.serial(),
-                    stored.topology(),
-                    resources,
-                    stored.outputs(),
-                    stored.releases(),
-                    stored.protections());
+            state = stored.withResources(resources);
         }
     }
 

@@ -82,14 +82,23 @@ public record State(
     public State with(ResourceState resourceState) {
         TreeMap<Address, ResourceState> updated = new TreeMap<>(resources);
         updated.put(resourceState.address(), resourceState);
-        return new State(lineage, serial, topology, updated, outputs, releases, protections);
+        return withResources(updated);
     }
 
     /** Returns a copy without one resource. */
     public State without(Address address) {
         TreeMap<Address, ResourceState> remaining = new TreeMap<>(resources);
         remaining.remove(address);
-        return new State(lineage, serial, topology, remaining, outputs, releases, protections);
+        return withResources(remaining);
+    }
+
+    public State withResources(SortedMap<Address, ResourceState> others) {
+        return new State(lineage, serial, topology, others, outputs, releases, protections);
+    }
+
+    /** Returns the same content under another lineage, serial and topology name. */
+    public State withHeader(String newLineage, long newSerial, String newTopology) {
+        return new State(newLineage, newSerial, newTopology, resources, outputs, releases, protections);
     }
 
     /**

@@ -41,13 +41,7 @@ public record StateFilter(
     }
 
     public ResourceState apply(ResourceState stored) {
-        return new ResourceState(
-                stored.address(),
-                specs.apply(stored.address(), stored.spec()),
-                stored.outputs(),
-                stored.dependencies(),
-                stored.status(),
-                stored.pendingSerial());
+        return stored.withSpec(specs.apply(stored.address(), stored.spec()));
     }
 
     public JournalEntry apply(JournalEntry entry) {

@@ -185,14 +185,7 @@ public class BackendStateStore implements StateStore {
         List<JournalEntry> entries = new ArrayList<>(JournalEntry.between(before, after));
         entries.add(new JournalEntry.Closed("complete"));
         journal.append(entries);
-        State next = new State(
-                before.lineage(),
-                journal.serial(),
-                after.topology(),
-                after.resources(),
-                after.outputs(),
-                after.releases(),
-                after.protections());
+        State next = after.withHeader(before.lineage(), journal.serial(), after.topology());
         journal.close(next);
         return next;
     }
@@ -284,14 +277,7 @@ public class BackendStateStore implements StateStore {
     public State supersede(State state) {
         fence().checkHeld();
         long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
-        State next = new State(
-                state.lineage(),
-                serial,
-                state.topology(),
-                state.resources(),
-                state.outputs(),
-                state.releases(),
-                state.protections());
+        State next = state.withHeader(state.lineage(), serial, state.topology());
         List<RunChange> changes = changesTo(next);
         keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);

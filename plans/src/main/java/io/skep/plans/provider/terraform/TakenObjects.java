@@ -101,14 +101,7 @@ public record TakenObjects(TerraformState source, Providers providers) {
                     NextStep.manual(
                             "If they are unrelated, give one of each pair another address, with `skep state mv` or `tofu state mv`."));
         }
-        return new State(
-                state.lineage(),
-                state.serial(),
-                topology.name(),
-                resources,
-                state.outputs(),
-                state.releases(),
-                state.protections());
+        return state.withResources(resources).withHeader(state.lineage(), state.serial(), topology.name());
     }
 
     /**
