@@ -28,9 +28,9 @@ import io.skep.plans.resource.Observations;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Masked;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -234,28 +234,16 @@ final class StalePlanCheck {
     }
 
     private boolean hasSameSecrets(Value value, DeferredValues deferredValues) {
-        return switch (value) {
-            case Masked secret ->
-                // A secret that ignore_changes has kept is expected to differ from its expression's
-                // present value.
-                IgnoreChanges.isOutdated(secret)
-                        // A secret whose expression also reads a result of the apply cannot be computed yet, so it
-                        // counts as unchanged.
-                        || (!OpaqueValues.origins(List.of(secret.source().captured()))
-                                        .isEmpty()
-                                && deferredValues.unmask(value) instanceof Masked)
-                        || digests.of(deferredValues.reveal(value)).equals(secret.digest());
-            case Entries(var entries) ->
-                entries.values().stream().allMatch(element -> hasSameSecrets(element, deferredValues));
-            case Items(var items) -> items.stream().allMatch(element -> hasSameSecrets(element, deferredValues));
-            case Value.Text _,
-                    Value.Numeric _,
-                    Value.Bool _,
-                    Value.Nothing _,
-                    Value.Unique _,
-                    Value.Later _,
-                    Value.Secret _ -> true;
-        };
+        if (!(value instanceof Masked secret)) {
+            return Parts.of(value).stream().allMatch(part -> hasSameSecrets(part, deferredValues));
+        }
+        // A secret that ignore_changes has kept is expected to differ from its expression's present value.
+        return IgnoreChanges.isOutdated(secret)
+                // A secret whose expression also reads a result of the apply cannot be computed yet, so it
+                // counts as unchanged.
+                || (!OpaqueValues.origins(List.of(secret.source().captured())).isEmpty()
+                        && deferredValues.unmask(value) instanceof Masked)
+                || digests.of(deferredValues.reveal(value)).equals(secret.digest());
     }
 
     private Observed maskedObservation(Address address, State state, Observations observed) {

@@ -2,6 +2,7 @@ package io.skep.plans.core.diff;
 
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -84,18 +85,6 @@ final class ValueEquality {
     }
 
     private static List<Value> asList(Value value) {
-        return switch (value) {
-            case Items(var items) -> items;
-            case Unique(var members) ->
-                members.stream().<Value>map(Value.Text::new).toList();
-            case Value.Text _,
-                    Value.Numeric _,
-                    Value.Bool _,
-                    Value.Nothing _,
-                    Entries _,
-                    Value.Later _,
-                    Secret _,
-                    Masked _ -> List.of();
-        };
+        return Conversions.toList(value).orElse(List.of());
     }
 }

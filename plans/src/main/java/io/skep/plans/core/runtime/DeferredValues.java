@@ -19,6 +19,7 @@ import io.skep.plans.text.value.Value.Origin;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
+import io.skep.plans.text.value.Values;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -75,7 +76,7 @@ public final class DeferredValues {
     public Value resolveKnown(Value value) {
         return switch (value) {
             case Later later -> resolveUnknown(later);
-            case Secret(Value inner, Value.Source source) -> new Secret(unwrap(resolveKnown(inner)), source);
+            case Secret(Value inner, Value.Source source) -> new Secret(Values.revealed(resolveKnown(inner)), source);
             case Items _, Entries _ -> mapChildren(value, this::resolveKnown);
             case Masked _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
@@ -119,13 +120,13 @@ public final class DeferredValues {
         return value instanceof Masked(var _, Value.Source source)
                 ? resolver.resolve(source, this::output)
                         .filter(found -> !OpaqueValues.containsUnknown(found))
-                        .<Value>map(found -> new Secret(unwrap(found), source))
+                        .<Value>map(found -> new Secret(Values.revealed(found), source))
                         .orElse(value)
                 : mapChildren(value, this::unmask);
     }
 
     private Value revealSecret(Value secret) {
-        Value inner = reveal(unwrap(secret));
+        Value inner = reveal(Values.revealed(secret));
         onReveal.accept(secret instanceof Secret marked ? new Secret(inner, marked.source()) : inner);
         return inner;
     }
@@ -146,10 +147,6 @@ public final class DeferredValues {
     public static Optional<Value> output(Entries outputs, String name) {
         Value value = outputs.get(name);
         return value instanceof Nothing && !Deciding.hasObject(outputs) ? Optional.empty() : Optional.of(value);
-    }
-
-    private static Value unwrap(Value value) {
-        return value instanceof Secret(Value inner, var _) ? inner : value;
     }
 
     private static Value mapChildren(Value value, UnaryOperator<Value> mapper) {

@@ -25,6 +25,7 @@ import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Numeric;
@@ -272,18 +273,7 @@ public final class Evaluator {
                         range);
             }
             int count = 1;
-            Iterable<Value> children = switch (value) {
-                case Value.Items(var items) -> items;
-                case Value.Entries(var entries) -> entries.values();
-                case Value.Secret secret -> List.of(secret.inner());
-                case Value.Text _,
-                        Value.Numeric _,
-                        Value.Bool _,
-                        Value.Nothing _,
-                        Value.Unique _,
-                        Value.Later _,
-                        Value.Masked _ -> List.of();
-            };
+            Iterable<Value> children = value instanceof Value.Secret secret ? List.of(secret.inner()) : Parts.of(value);
             for (Value child : children) {
                 count += countElements(child, limit - count, depthLeft - 1, range);
                 if (count > limit) {

@@ -194,7 +194,7 @@ public record Outline(Value example, boolean notNull, boolean planned, Value sen
         return new Outline(part instanceof Later later ? later.outline().example : part, false, planned);
     }
 
-    private static List<Value> keys(Value collection) {
+    static List<Value> keys(Value collection) {
         return collection instanceof Entries(var entries)
                 ? entries.keySet().stream().<Value>map(Text::new).toList()
                 : IntStream.range(0, elements(collection).size())
@@ -202,7 +202,7 @@ public record Outline(Value example, boolean notNull, boolean planned, Value sen
                         .toList();
     }
 
-    private static Value withElements(Value collection, List<Value> elements) {
+    static Value withElements(Value collection, List<Value> elements) {
         if (!(collection instanceof Entries(var entries))) {
             return new Items(elements);
         }

@@ -2,6 +2,7 @@ package io.skep.plans.text.value;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,9 +12,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Copies a map or a list with its parts converted, replaced or left out. No method descends into the parts. */
+/** Lists the parts of a map or a list, or copies it with its parts converted, replaced or left out. No method descends into the parts. */
 public final class Parts {
     private Parts() {}
+
+    /** Returns the elements of a list or the values of a map. Any other value has no parts. */
+    public static Collection<Value> of(Value value) {
+        if (value instanceof Entries(var entries)) {
+            return entries.values();
+        }
+        return value instanceof Items(var items) ? items : List.of();
+    }
 
     /** Converts a Java map by converting each of its values. */
     public static <T> Entries toEntries(Map<String, T> map, Function<T, Value> converter) {

@@ -10,9 +10,6 @@ import io.skep.plans.text.value.Value.Unique;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -148,10 +145,11 @@ public final class Unification {
             return unifyPrimitives(values, concrete);
         }
         if (concrete.stream().allMatch(value -> value instanceof Items || value instanceof Unique)) {
-            return Optional.of(unifyLists(values, concrete));
+            return Optional.of(
+                    concrete.stream().anyMatch(Unique.class::isInstance) ? values : unifyElements(values, concrete));
         }
         if (concrete.stream().allMatch(Entries.class::isInstance)) {
-            return Optional.of(unifyObjects(values));
+            return Optional.of(unifyElements(values, concrete));
         }
         return Optional.empty();
     }
@@ -166,48 +164,15 @@ public final class Unification {
                 : Optional.empty();
     }
 
-    private static List<Value> unifyLists(List<Value> values, List<Value> concrete) {
-        if (concrete.stream().anyMatch(Unique.class::isInstance)) {
-            return values;
-        }
-        List<List<Value>> lists =
-                concrete.stream().map(value -> ((Items) value).items()).toList();
-        boolean sameSize = lists.stream().map(List::size).distinct().count() == 1;
-        Optional<List<List<Value>>> unified = sameSize ? unifyColumns(lists) : unifyAllElements(lists);
-        return unified.map(rows -> replaceConcrete(
-                        values, rows.stream().<Value>map(Items::new).toList()))
+    private static List<Value> unifyElements(List<Value> values, List<Value> concrete) {
+        List<List<Value>> rows = concrete.stream().map(Outline::elements).toList();
+        boolean sameKeys = concrete.stream().map(Outline::keys).distinct().count() == 1;
+        return (sameKeys ? unifyColumns(rows) : unifyAllElements(rows))
+                .map(unified -> IntStream.range(0, concrete.size())
+                        .mapToObj(index -> Outline.withElements(concrete.get(index), unified.get(index)))
+                        .toList())
+                .map(rebuilt -> replaceConcrete(values, rebuilt))
                 .orElse(values);
-    }
-
-    private static List<Value> unifyObjects(List<Value> values) {
-        List<TreeMap<String, Value>> objects = values.stream()
-                .filter(Entries.class::isInstance)
-                .map(value -> new TreeMap<>(((Entries) value).entries()))
-                .toList();
-        boolean sameKeys = objects.stream().map(TreeMap::keySet).distinct().count() == 1;
-        List<List<Value>> rows = objects.stream()
-                .<List<Value>>map(object -> new ArrayList<>(object.values()))
-                .toList();
-        Optional<List<List<Value>>> unified = sameKeys ? unifyColumns(rows) : unifyAllElements(rows);
-        if (unified.isEmpty()) {
-            return values;
-        }
-        List<Value> rebuilt = new ArrayList<>();
-        for (int index = 0; index < objects.size(); index++) {
-            rebuilt.add(toEntries(
-                    new TreeSet<>(objects.get(index).keySet()), unified.get().get(index)));
-        }
-        return replaceConcrete(values, rebuilt);
-    }
-
-    private static Entries toEntries(SortedSet<String> keys, List<Value> row) {
-        TreeMap<String, Value> entries = new TreeMap<>();
-        int next = 0;
-        for (String key : keys) {
-            entries.put(key, row.get(next));
-            next++;
-        }
-        return new Entries(entries);
     }
 
     /** Unifies each column of rows that have equal length. */

@@ -7,7 +7,6 @@ import io.skep.plans.text.value.Value.Later;
 import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
-import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -126,13 +125,7 @@ public final class ValuePrinter {
     /** Estimates the number of nested elements, stopping once it exceeds the limit so that huge values stay cheap. */
     private static int estimateSize(Value value, int limit) {
         int size = 1;
-        Iterable<Value> parts = switch (value) {
-            case Items(var items) -> items;
-            case Entries(var entries) -> entries.values();
-            case Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Later _, Secret _, Masked _ ->
-                List.of();
-        };
-        for (Value part : parts) {
+        for (Value part : Parts.of(value)) {
             size += estimateSize(part, limit - size);
             if (size > limit) {
                 break;

@@ -7,6 +7,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -301,24 +302,14 @@ public final class TypeConversion {
         entries.forEach((key, entryValue) -> converted.put(
                 key,
                 convertValue(entryValue, element, path + "[" + (sensitive ? "..." : ValuePrinter.quote(key)) + "]")));
-        List<Value> values = unify(List.copyOf(converted.values()), element, path);
-        int index = 0;
-        for (String key : entries.keySet()) {
-            converted.put(key, values.get(index));
-            index++;
-        }
-        return new Entries(converted);
+        return Parts.zip(List.copyOf(converted.keySet()), unify(List.copyOf(converted.values()), element, path));
     }
 
     private Value convertTuple(Value value, List<TypeConstraint> elements, TypeConstraint type, String path) {
         List<Value> input = Conversions.toList(value)
                 .filter(items -> items.size() == elements.size())
                 .orElseThrow(() -> typeMismatch(value, type, path));
-        List<Value> items = new ArrayList<>();
-        for (Value item : input) {
-            items.add(convertValue(item, elements.get(items.size()), path + "[" + items.size() + "]"));
-        }
-        return new Items(items);
+        return Parts.mapItems(input, (index, item) -> convertValue(item, elements.get(index), path + "[" + index + "]"));
     }
 
     private Value convertObject(Value value, TypeConstraint.ObjectOf type, String path) {

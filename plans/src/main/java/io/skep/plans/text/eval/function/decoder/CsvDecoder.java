@@ -2,16 +2,15 @@ package io.skep.plans.text.eval.function.decoder;
 
 import io.skep.plans.hcl.codec.OperandException;
 import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -74,11 +73,7 @@ public final class CsvDecoder {
                     line,
                     "the record has " + record.size() + " fields, but the header has " + columns.size() + " columns");
         }
-        TreeMap<String, Value> entries = new TreeMap<>();
-        for (int index = 0; index < columns.size(); index++) {
-            entries.put(columns.get(index), new Text(record.get(index)));
-        }
-        return new Entries(entries);
+        return Parts.zip(columns, Values.texts(record.toList()).items());
     }
 
     private static OperandException syntaxError(long line, String reason) {
