@@ -3,9 +3,7 @@ package io.skep.plans.text.eval.function;
 import io.skep.plans.hcl.codec.OperandException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.TextStyle;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Formats a timestamp in English according to a pattern such as {@code YYYY-MM-DD'T'hh:mm:ssZ}. Letters that are not
@@ -71,71 +69,27 @@ final class DateFormatter {
     }
 
     private String formatSpecifier(String specifier) {
-        return formatDate(specifier)
-                .or(() -> formatTime(specifier))
-                .or(() -> formatZone(specifier))
-                .orElseThrow(() -> OperandException.invalidArgument(
+        return switch (specifier) {
+            case "MMMM", "MMM", "MM", "M", "EEEE", "EEE", "mm", "m", "ss", "s" -> formatAsJava(specifier);
+            case "YYYY" -> formatAsJava("uuuu");
+            case "YY" -> formatAsJava("uu");
+            case "DD", "D", "HH", "H" -> formatAsJava(specifier.toLowerCase(Locale.ROOT));
+            case "hh", "h" -> formatAsJava(specifier.toUpperCase(Locale.ROOT));
+            case "AA" -> time.getHour() < 12 ? "AM" : "PM";
+            case "aa" -> time.getHour() < 12 ? "am" : "pm";
+            case "Z" -> formatAsJava("XXX");
+            case "ZZZ" -> TimeFunctions.isUtc(time) ? "UTC" : formatAsJava("xx");
+            case "ZZZZ" -> formatAsJava("xx");
+            case "ZZZZZ" -> formatAsJava("xxx");
+            default ->
+                throw OperandException.invalidArgument(
                         0,
                         "\"" + specifier
-                                + "\" is not a valid date format specifier. Put literal letters in single quotes."));
-    }
-
-    private Optional<String> formatDate(String specifier) {
-        return switch (specifier) {
-            case "YYYY" -> Optional.of(zeroPad(time.getYear(), 4));
-            case "YY" -> Optional.of(zeroPad(time.getYear() % 100, 2));
-            case "MMMM" -> Optional.of(time.getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH));
-            case "MMM" ->
-                Optional.of(time.getMonth()
-                        .getDisplayName(TextStyle.FULL, Locale.ENGLISH)
-                        .substring(0, 3));
-            case "MM" -> Optional.of(zeroPad(time.getMonthValue(), 2));
-            case "M" -> Optional.of(zeroPad(time.getMonthValue(), 1));
-            case "DD" -> Optional.of(zeroPad(time.getDayOfMonth(), 2));
-            case "D" -> Optional.of(zeroPad(time.getDayOfMonth(), 1));
-            case "EEEE" -> Optional.of(time.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH));
-            case "EEE" ->
-                Optional.of(time.getDayOfWeek()
-                        .getDisplayName(TextStyle.FULL, Locale.ENGLISH)
-                        .substring(0, 3));
-            default -> Optional.empty();
+                                + "\" is not a valid date format specifier. Put literal letters in single quotes.");
         };
     }
 
-    private Optional<String> formatTime(String specifier) {
-        int hour12 = time.getHour() % 12 == 0 ? 12 : time.getHour() % 12;
-        String meridiem = time.getHour() < 12 ? "am" : "pm";
-        return switch (specifier) {
-            case "hh" -> Optional.of(zeroPad(time.getHour(), 2));
-            case "h" -> Optional.of(zeroPad(time.getHour(), 1));
-            case "HH" -> Optional.of(zeroPad(hour12, 2));
-            case "H" -> Optional.of(zeroPad(hour12, 1));
-            case "AA" -> Optional.of(meridiem.toUpperCase(Locale.ROOT));
-            case "aa" -> Optional.of(meridiem);
-            case "mm" -> Optional.of(zeroPad(time.getMinute(), 2));
-            case "m" -> Optional.of(zeroPad(time.getMinute(), 1));
-            case "ss" -> Optional.of(zeroPad(time.getSecond(), 2));
-            case "s" -> Optional.of(zeroPad(time.getSecond(), 1));
-            default -> Optional.empty();
-        };
-    }
-
-    private Optional<String> formatZone(String specifier) {
-        boolean utc = TimeFunctions.isUtc(time);
-        return switch (specifier) {
-            case "Z" -> Optional.of(formatOffset("XXX"));
-            case "ZZZ" -> Optional.of(utc ? "UTC" : formatOffset("xx"));
-            case "ZZZZ" -> Optional.of(formatOffset("xx"));
-            case "ZZZZZ" -> Optional.of(formatOffset("xxx"));
-            default -> Optional.empty();
-        };
-    }
-
-    private String formatOffset(String offsetPattern) {
-        return DateTimeFormatter.ofPattern(offsetPattern, Locale.ROOT).format(time);
-    }
-
-    private static String zeroPad(int number, int digits) {
-        return String.format(Locale.ROOT, "%0" + digits + "d", number);
+    private String formatAsJava(String javaPattern) {
+        return DateTimeFormatter.ofPattern(javaPattern, Locale.ENGLISH).format(time);
     }
 }

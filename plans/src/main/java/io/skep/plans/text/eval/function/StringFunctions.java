@@ -15,6 +15,7 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
@@ -37,8 +38,8 @@ final class StringFunctions {
                     .param(TEXT, "str")
                     .implementedBy(args -> new Text(args.text(0).replaceAll("[\\r\\n]+\\z", ""))),
             Function.named("indent").param(INTEGER, "spaces").param(TEXT, "str").implementedBy(StringFunctions::indent),
-            Function.named("trimspace").param(TEXT, "str").implementedBy(args -> new Text(trimSpace(args.text(0)))),
-            Function.named("trim").param(TEXT, "str").param(TEXT, "cutset").implementedBy(StringFunctions::trim),
+            Function.named("trimspace").param(TEXT, "str").implementedBy(args -> trim(args.text(0), StringFunctions::isSpace)),
+            Function.named("trim").param(TEXT, "str").param(TEXT, "cutset").implementedBy(args -> trim(args.text(0), c -> args.text(1).indexOf(c) >= 0)),
             Function.named("trimprefix")
                     .param(TEXT, "str")
                     .param(TEXT, "prefix")
@@ -94,19 +95,7 @@ final class StringFunctions {
                 .toString();
     }
 
-    private static String trimSpace(String text) {
-        int start = 0;
-        int end = text.length();
-        while (start < end && isSpace(text.charAt(start))) {
-            start++;
-        }
-        while (end > start && isSpace(text.charAt(end - 1))) {
-            end--;
-        }
-        return text.substring(start, end);
-    }
-
-    private static boolean isSpace(char c) {
+    private static boolean isSpace(int c) {
         return Character.isSpaceChar(c) || (c >= '\t' && c <= '\r') || c == 0x85;
     }
 
@@ -130,15 +119,13 @@ final class StringFunctions {
         return new Text(args.text(1).replace("\n", "\n" + " ".repeat(spaces)));
     }
 
-    private static Value trim(FunctionArguments args) {
-        String text = args.text(0);
-        String cutset = args.text(1);
+    private static Value trim(String text, IntPredicate isCut) {
         int start = 0;
-        while (start < text.length() && cutset.indexOf(text.codePointAt(start)) >= 0) {
+        while (start < text.length() && isCut.test(text.codePointAt(start))) {
             start += Character.charCount(text.codePointAt(start));
         }
         int end = text.length();
-        while (end > start && cutset.indexOf(text.codePointBefore(end)) >= 0) {
+        while (end > start && isCut.test(text.codePointBefore(end))) {
             end -= Character.charCount(text.codePointBefore(end));
         }
         return new Text(text.substring(start, end));
