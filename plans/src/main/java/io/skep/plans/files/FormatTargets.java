@@ -5,11 +5,11 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.format.HclFormatter;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Finds, reads and formats the files that {@code skep fmt} operates on. */
 public final class FormatTargets {
@@ -63,22 +62,18 @@ public final class FormatTargets {
     }
 
     private static void collect(Path directory, boolean recursive, Predicate<Path> isInModule, SortedSet<Path> found) {
-        try (Stream<Path> entries = Files.list(directory)) {
-            for (Path entry : entries.toList()) {
-                boolean isDirectory = Files.isDirectory(entry);
-                if (isDirectory
-                        && recursive
-                        && !entry.getFileName().toString().startsWith(".")
-                        && !Files.isSymbolicLink(entry)) {
-                    collect(entry, true, isInModule, found);
-                } else if (!isDirectory
-                        && (isFormattable(entry) || (isTerraform(entry) && isInModule.test(entry)))
-                        && !TopologyFiles.isMetadata(entry)) {
-                    found.add(entry);
-                }
+        for (Path entry : LocalDirectory.list(directory)) {
+            boolean isDirectory = Files.isDirectory(entry);
+            if (isDirectory
+                    && recursive
+                    && !entry.getFileName().toString().startsWith(".")
+                    && !Files.isSymbolicLink(entry)) {
+                collect(entry, true, isInModule, found);
+            } else if (!isDirectory
+                    && (isFormattable(entry) || (isTerraform(entry) && isInModule.test(entry)))
+                    && !TopologyFiles.isMetadata(entry)) {
+                found.add(entry);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the directory " + directory, e);
         }
     }
 

@@ -3,7 +3,6 @@ package io.skep.plans.local;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Manages the SSH and TLS keys that skep generates under {@code .skep}.
@@ -65,7 +63,7 @@ public final class GeneratedKeys {
 
     /** Returns the private key files that drivers log in with, as absolute paths. */
     public static List<Path> currentSshKeys(Path dataDirectory) {
-        return filesIn(dataDirectory.resolve(SSH).toAbsolutePath().normalize()).stream()
+        return LocalDirectory.childrenIfExists(dataDirectory.resolve(SSH).toAbsolutePath().normalize()).stream()
                 .filter(file -> file.toString().endsWith(SSH_SUFFIX) && retirementOf(file) == 0)
                 .toList();
     }
@@ -73,7 +71,7 @@ public final class GeneratedKeys {
     /** Returns the earlier keys of a generated key's file, newest first. A host that has missed a rotation accepts one of them. */
     public static List<Path> retiredSshKeys(Path key) {
         return key.toString().endsWith(SSH_SUFFIX) && key.resolveSibling("").endsWith(SSH)
-                ? filesIn(key.resolveSibling("")).stream()
+                ? LocalDirectory.childrenIfExists(key.resolveSibling("")).stream()
                         .filter(file -> file.equals(retiredFile(key, retirementOf(file))))
                         .sorted(Comparator.comparingInt(GeneratedKeys::retirementOf)
                                 .reversed())
@@ -102,16 +100,6 @@ public final class GeneratedKeys {
     private static int retirementOf(Path file) {
         Matcher retired = RETIRED.matcher(file.toString());
         return retired.find() ? Integer.parseInt(retired.group(1)) : 0;
-    }
-
-    private static List<Path> filesIn(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
-        } catch (NoSuchFileException absent) {
-            return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot list " + directory + ": " + e.getMessage(), e);
-        }
     }
 
     /** Explains how to get a generated SSH key that is missing. The text has no final period. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,9 +28,21 @@ public final class LocalDirectory {
         Files.deleteIfExists(path);
     }
 
-    private static List<Path> children(Path directory) throws IOException {
+    /** Returns the entries of a directory that must exist, sorted. */
+    public static List<Path> children(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
+        }
+    }
+
+    /** Like {@link #children}, but a directory that does not exist, or is removed meanwhile, has no entries. */
+    public static List<Path> childrenIfExists(Path directory) {
+        try {
+            return children(directory);
+        } catch (NoSuchFileException absent) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot list " + directory + ": " + e.getMessage(), e);
         }
     }
 

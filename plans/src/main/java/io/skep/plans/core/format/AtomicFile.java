@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 
 /**
  * Writes files atomically: after a crash, a file has either its old or its new content. It writes a temporary file in
@@ -68,17 +65,8 @@ public final class AtomicFile {
      * returned stream.
      */
     public static FileOutputStream create(Path file) throws IOException {
-        Files.createFile(file, ownerOnlyPermissions(file));
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         return new FileOutputStream(file.toFile());
-    }
-
-    private static FileAttribute<?>[] ownerOnlyPermissions(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE))
-                }
-                : new FileAttribute<?>[0];
     }
 
     /** Syncs the directory that contains a file, even if the current thread is interrupted. */

@@ -1,14 +1,12 @@
 package io.skep.plans.core.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 
 /**
@@ -26,7 +24,7 @@ public final class SourceFileWriter {
             }
             Path temporary = Files.createTempFile(file.getParent(), ".skep-fmt-", ".new");
             try {
-                writeAndSync(temporary, text);
+                Files.write(temporary, text.getBytes(UTF_8), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
                 copyOwnerAndPermissions(file, temporary);
                 AtomicFile.moveIntoPlace(temporary, file);
             } finally {
@@ -37,29 +35,15 @@ public final class SourceFileWriter {
         }
     }
 
-    private static void writeAndSync(Path file, String text) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-    }
-
     private static void copyOwnerAndPermissions(Path from, Path to) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
-        if (view == null) {
-            return;
-        }
         PosixFileAttributes original = Files.readAttributes(from, PosixFileAttributes.class);
-        PosixFileAttributes current = view.readAttributes();
+        PosixFileAttributes current = Files.readAttributes(to, PosixFileAttributes.class);
         if (!original.owner().equals(current.owner())) {
-            view.setOwner(original.owner());
+            Files.setOwner(to, original.owner());
         }
         if (!original.group().equals(current.group())) {
-            view.setGroup(original.group());
+            Files.setAttribute(to, "posix:group", original.group());
         }
-        view.setPermissions(original.permissions());
+        Files.setPosixFilePermissions(to, original.permissions());
     }
 }

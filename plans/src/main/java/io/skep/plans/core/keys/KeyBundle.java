@@ -53,7 +53,7 @@ public record KeyBundle(String lineage, SortedMap<String, String> files) {
         return bundle;
     }
 
-    private static StoredJson json() {
+    static StoredJson json() {
         return new StoredJson(new SecretDigest(""), new ResourceTypes(List.of()));
     }
 

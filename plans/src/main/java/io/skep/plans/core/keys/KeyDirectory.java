@@ -4,6 +4,7 @@ import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.warning.PlanWarnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,7 @@ public record KeyDirectory(Path path) {
         if (isKeyFile(name)) {
             readIfExists(file).ifPresent(content -> files.put(name, content));
         } else if (name.chars().filter(character -> character == '/').count() < 2 && Files.isDirectory(file)) {
-            listChildren(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
+            LocalDirectory.childrenIfExists(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
         }
     }
 
@@ -125,12 +126,8 @@ public record KeyDirectory(Path path) {
         Path directory = file.resolveSibling("");
         Path temporary = file.resolveSibling("." + UUID.randomUUID());
         try {
-            if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createDirectories(
-                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            } else {
-                Files.createDirectories(directory);
-            }
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             GeneratedKeys.keepOutOfGit(path);
             AtomicFile.write(temporary, content.getBytes(StandardCharsets.UTF_8));
             AtomicFile.moveIntoPlace(temporary, file);
@@ -149,7 +146,7 @@ public record KeyDirectory(Path path) {
         Path directory = file.getParent();
         if (directory != null
                 && !directory.equals(path)
-                && listChildren(directory).isEmpty()) {
+                && LocalDirectory.childrenIfExists(directory).isEmpty()) {
             delete(directory);
         }
     }
@@ -161,16 +158,6 @@ public record KeyDirectory(Path path) {
             return Optional.empty();
         } catch (IOException e) {
             throw failure("read", file, e);
-        }
-    }
-
-    private static List<Path> listChildren(Path directory) {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        } catch (NoSuchFileException removedMeanwhile) {
-            return List.of();
-        } catch (IOException e) {
-            throw failure("list", directory, e);
         }
     }
 

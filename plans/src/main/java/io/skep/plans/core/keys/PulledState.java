@@ -1,10 +1,7 @@
 package io.skep.plans.core.keys;
 
-import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.format.StoredJson;
-import io.skep.plans.core.model.ResourceTypes;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,9 +22,9 @@ public record PulledState(String snapshot, Optional<String> keys) {
     public static PulledState parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         try {
-            if (json().parse(text) instanceof ObjectNode document && document.has(KEYS_FIELD)) {
+            if (KeyBundle.json().parse(text) instanceof ObjectNode document && document.has(KEYS_FIELD)) {
                 String keys = document.remove(KEYS_FIELD).asString("");
-                return new PulledState(json().toJson(document), Optional.of(keys));
+                return new PulledState(KeyBundle.json().toJson(document), Optional.of(keys));
             }
             return new PulledState(text, Optional.empty());
         } catch (JacksonException e) {
@@ -37,13 +34,10 @@ public record PulledState(String snapshot, Optional<String> keys) {
 
     /** Renders the document as JSON. */
     public String text() {
-        return keys.map(encryptedKeys ->
-                        json().toPrettyJson(((ObjectNode) json().parse(snapshot)).put(KEYS_FIELD, encryptedKeys))
-                                + "\n")
-                .orElse(snapshot);
-    }
-
-    private static StoredJson json() {
-        return new StoredJson(new SecretDigest(""), new ResourceTypes(List.of()));
+        if (keys.isEmpty()) {
+            return snapshot;
+        }
+        StoredJson json = KeyBundle.json();
+        return json.toPrettyJson(((ObjectNode) json.parse(snapshot)).put(KEYS_FIELD, keys.get())) + "\n";
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.provider.install;
 
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.provider.install.ProviderLock.Pin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,9 +71,7 @@ record FilesystemMirror(List<Path> directories) {
         List<Path> entries = new ArrayList<>();
         for (String address : source.addresses()) {
             if (Files.isDirectory(directory.resolve(address))) {
-                try (Stream<Path> listing = Files.list(directory.resolve(address))) {
-                    listing.sorted().forEach(entries::add);
-                }
+                entries.addAll(LocalDirectory.children(directory.resolve(address)));
             }
         }
         return entries;

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -77,11 +76,9 @@ final class PackageCache {
         List<UnpackedPackage> builds = new ArrayList<>();
         for (Path directory : List.of(directoryOf(shared, release), directoryOf(fallback, release))) {
             if (Files.isDirectory(directory)) {
-                try (Stream<Path> entries = Files.list(directory)) {
-                    entries.filter(entry -> entry.getFileName().toString().matches("[0-9a-f]{64}"))
-                            .sorted()
-                            .forEach(entry -> intact(release, entry).ifPresent(builds::add));
-                }
+                LocalDirectory.children(directory).stream()
+                        .filter(entry -> entry.getFileName().toString().matches("[0-9a-f]{64}"))
+                        .forEach(entry -> intact(release, entry).ifPresent(builds::add));
             }
         }
         return builds;
