@@ -7,14 +7,12 @@ import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
+import io.skep.plans.resource.Traversal;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,18 +59,10 @@ public final class ProviderOrder implements OrderRule {
      */
     private static Stream<Node> changedDependencies(
             StepGraph graph, Address start, Function<Address, SortedSet<Address>> dependencies) {
-        List<Node> steps = new ArrayList<>();
-        Set<Address> seen = new HashSet<>();
-        Deque<Address> queue = new ArrayDeque<>(dependencies.apply(start));
-        while (!queue.isEmpty()) {
-            Address next = queue.remove();
-            if (Kinds.isFromProvider(next.kind()) && seen.add(next)) {
-                steps.addAll(graph.steps(next));
-                if (graph.steps(next).isEmpty()) {
-                    queue.addAll(dependencies.apply(next));
-                }
-            }
-        }
-        return steps.stream();
+        Predicate<Address> isFromProvider = address -> Kinds.isFromProvider(address.kind());
+        Set<Address> reached = Traversal.from(
+                dependencies.apply(start),
+                next -> isFromProvider.test(next) && graph.steps(next).isEmpty() ? dependencies.apply(next) : Set.of());
+        return reached.stream().filter(isFromProvider).flatMap(address -> graph.steps(address).stream());
     }
 }

@@ -4,12 +4,16 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Traversal;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The result of moving resources to new addresses: a state in which the resources and all dependencies on them are
@@ -88,22 +92,14 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
      * from its address only in their kind. For a host, these are its engine and its node. A provider's resource has
      * none.
      */
-    private static SortedSet<Address> dependentsFromSameBlock(Address source, State state) {
-        SortedSet<Address> dependents = new TreeSet<>(List.of(source));
-        boolean added = !Kinds.isFromProvider(source.kind());
-        while (added) {
-            added = state.resources().values().stream()
-                    .filter(candidate ->
-                            candidate.dependencies().stream().anyMatch(dependency -> dependents.contains(dependency)))
-                    .map(ResourceState::address)
-                    .filter(candidate ->
-                            candidate.as(source.kind()).equals(source) && !Kinds.isFromProvider(candidate.kind()))
-                    .toList()
-                    .stream()
-                    .anyMatch(candidate -> dependents.add(candidate));
-        }
-        dependents.remove(source);
-        return dependents;
+    private static Set<Address> dependentsFromSameBlock(Address source, State state) {
+        List<Address> siblings = state.resources().keySet().stream()
+                .filter(other -> other.as(source.kind()).equals(source) && !Kinds.isFromProvider(other.kind()))
+                .toList();
+        Function<Address, Collection<Address>> dependents = dependency -> siblings.stream()
+                .filter(sibling -> !sibling.equals(source) && state.dependencies(sibling).contains(dependency))
+                .toList();
+        return Kinds.isFromProvider(source.kind()) ? Set.of() : Traversal.from(dependents.apply(source), dependents);
     }
 
     private static State applyMoves(SortedMap<Address, Address> moves, State state) {

@@ -18,6 +18,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.resource.Traversal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -261,20 +262,11 @@ public final class TargetSelection {
 
     /** Selects everything but the excluded resources. Their dependencies may still be updated, but not destroyed. */
     private SortedSet<Address> allExcept(Collection<Address> excluded) {
-        Deque<Address> queue = new ArrayDeque<>(excluded);
-        TreeSet<Address> omitted = new TreeSet<>();
-        while (!queue.isEmpty()) {
-            Address address = queue.remove();
-            if (omitted.add(address)) {
-                queue.addAll(dependents.getOrDefault(address, new TreeSet<>()));
-                inputs.stored(address).map(ResourceState::dependencies).stream()
-                        .flatMap(Collection::stream)
-                        .filter(this::isRemoved)
-                        .forEach(queue::add);
-            }
-        }
         TreeSet<Address> selected = new TreeSet<>(allAddresses);
-        selected.removeAll(omitted);
+        selected.removeAll(Traversal.from(excluded, address -> Stream.concat(
+                        dependents.getOrDefault(address, new TreeSet<>()).stream(),
+                        inputs.state().dependencies(address).stream().filter(this::isRemoved))
+                .toList()));
         return selected;
     }
 
