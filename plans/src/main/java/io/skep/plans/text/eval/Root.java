@@ -4,6 +4,7 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What the first name of a reference is bound to in a {@link Scope}, such as {@code var} in {@code var.size}: either a
@@ -34,7 +35,13 @@ public sealed interface Root {
         Optional<Value> member(String name, Optional<Value> element);
 
         /** Returns an object that contains all members. */
-        Value whole();
+        default Value whole() {
+            TreeMap<String, Value> all = new TreeMap<>();
+            for (String name : members()) {
+                all.put(name, member(name, Optional.empty()).orElseThrow());
+            }
+            return new Value.Entries(all);
+        }
 
         /** Returns the defining expression of a member, if it has one, as a local value does. */
         default Optional<Definition> definition(String name) {

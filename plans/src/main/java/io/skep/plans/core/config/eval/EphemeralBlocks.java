@@ -74,11 +74,4 @@ final class EphemeralBlocks implements Root.Group {
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, block -> block.getValue().get()))));
     }
-
-    @Override
-    public Value whole() {
-        return Entries.of(members().stream()
-                .collect(Collectors.toMap(
-                        type -> type, type -> member(type, Optional.empty()).orElseThrow())));
-    }
 }

@@ -22,7 +22,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
-import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -414,11 +413,6 @@ final class ModuleEvaluation {
         public Optional<Value> member(String name, Optional<Value> accessedKey) {
             return Optional.ofNullable(blocks.get(name)).map(block -> block.referenceValue(accessedKey));
         }
-
-        @Override
-        public Value whole() {
-            return Parts.toEntries(blocks, block -> block.referenceValue(Optional.empty()));
-        }
     }
 
     /** Like {@link BlockGroup}, for blocks that declare several resources, as a stack declares its services. */
@@ -443,11 +437,6 @@ final class ModuleEvaluation {
         public Optional<Value> member(String name, List<Optional<String>> path, SourceRange range) {
             return Optional.ofNullable(group.blocks().get(name))
                     .map(block -> group.parts().referenceValue(block, path, range));
-        }
-
-        @Override
-        public Value whole() {
-            return group.whole();
         }
     }
 

@@ -4,7 +4,6 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.eval.NestingGroup;
 import io.skep.plans.text.SourceRange;
-import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -34,11 +33,6 @@ record ModuleGroup(SortedMap<String, ModuleCalls> modules) implements NestingGro
     @Override
     public Optional<Value> member(String name, Optional<Value> accessedKey) {
         return Optional.ofNullable(modules.get(name)).map(calls -> calls.referenceValue(accessedKey));
-    }
-
-    @Override
-    public Value whole() {
-        return Parts.toEntries(modules, calls -> calls.referenceValue(Optional.empty()));
     }
 
     @Override

@@ -36,7 +36,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The provider configurations that one module instance can name: its own, those that its caller passes in, and its caller's
@@ -279,13 +278,6 @@ final class ModuleProviders {
                 }
             });
             return values.isEmpty() ? Optional.empty() : Optional.of(new Entries(values));
-        }
-
-        @Override
-        public Value whole() {
-            return Entries.of(members().stream()
-                    .collect(Collectors.toMap(
-                            type -> type, type -> member(type, Optional.empty()).orElseThrow())));
         }
     }
 }

@@ -3,7 +3,6 @@ package io.skep.plans.core.config.scope;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.eval.Root;
 import io.skep.plans.text.eval.Scope;
-import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.Map;
@@ -58,11 +57,6 @@ public final class ValueGroup implements Root.Group {
     @Override
     public Optional<Value> member(String name, Optional<Value> accessedKey) {
         return Optional.ofNullable(values.get(name)).map(this::resolve);
-    }
-
-    @Override
-    public Value whole() {
-        return Parts.toEntries(values, this::resolve);
     }
 
     @Override
