@@ -61,10 +61,7 @@ public final class UncertainReplacement {
 
     /** Returns whether a difference may turn out to be none, once its unknown parts are known. */
     private static boolean mayVanish(Difference difference, Map<Address, Change> changes, PlanInputs inputs) {
-        List<Address> sources = OpaqueValues.origins(List.of(difference.after())).stream()
-                .map(Value.Origin::resource)
-                .map(Address::parse)
-                .toList();
+        List<Address> sources = Address.originsOf(difference.after()).toList();
         return !sources.isEmpty()
                 && !Outline.differ(difference.before(), difference.after())
                 && sources.stream().allMatch(source -> mayKeepItsValues(source, changes, inputs));

@@ -58,6 +58,20 @@ public final class HclSyntax {
         return parseExpression(SourceFragment.of(source), diagnostics);
     }
 
+    /**
+     * Parses a string literal as an expression, because YAML and JSON write references as strings. Returns any other
+     * expression unchanged, and the string itself if it is not a valid expression.
+     */
+    public static Expression parseIfString(Expression expression) {
+        if (!(expression instanceof Literal.Text text)) {
+            return expression;
+        }
+        Diagnostics diagnostics = new Diagnostics();
+        return parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
+                .filter(_ -> !diagnostics.hasErrors())
+                .orElse(expression);
+    }
+
     /** Parses a single expression that is embedded in another syntax. */
     public static Optional<Expression> parseExpression(SourceFragment fragment, Diagnostics diagnostics) {
         Diagnostics parseDiagnostics = new Diagnostics();

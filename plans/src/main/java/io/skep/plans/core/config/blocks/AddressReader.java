@@ -4,7 +4,6 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
@@ -13,7 +12,6 @@ import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayDeque;
@@ -53,7 +51,7 @@ public final class AddressReader {
      * nothing after it.
      */
     public boolean isModule(Expression expression) {
-        Expression current = parseIfString(expression);
+        Expression current = HclSyntax.parseIfString(expression);
         if (!((current instanceof GetIndex index ? index.source() : current) instanceof GetAttribute name)) {
             return false;
         }
@@ -69,7 +67,7 @@ public final class AddressReader {
      * is invalid.
      */
     public Optional<Address> readModuleAddress(Expression expression, Scope scope) {
-        Expression current = parseIfString(expression);
+        Expression current = HclSyntax.parseIfString(expression);
         if (current instanceof GetIndex index) {
             return readModuleAddress(index.source(), scope)
                     .flatMap(module -> readKey(index.key(), scope).map(key -> module.keyed(Optional.of(key))));
@@ -86,7 +84,7 @@ public final class AddressReader {
      */
     public Optional<ReferenceTarget> read(Expression expression, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
-        Expression current = parseIfString(expression);
+        Expression current = HclSyntax.parseIfString(expression);
         while (!(current instanceof Variable)) {
             steps.push(current);
             if (current instanceof GetAttribute access) {
@@ -171,7 +169,7 @@ public final class AddressReader {
      */
     public Optional<List<String>> readPath(Expression expression, Scope scope, boolean allowsIndexes) {
         Deque<Expression> steps = new ArrayDeque<>();
-        Expression current = parseIfString(expression);
+        Expression current = HclSyntax.parseIfString(expression);
         while (!(current instanceof Variable)) {
             steps.push(current);
             if (current instanceof GetAttribute access) {
@@ -220,20 +218,6 @@ public final class AddressReader {
                     Value.Masked _ ->
                 reportInvalid("A key must be a string or a number that is known at plan time.", expression);
         };
-    }
-
-    /**
-     * Parses a string literal as an expression, because YAML and JSON write references as strings. Returns any other
-     * expression unchanged.
-     */
-    private Expression parseIfString(Expression expression) {
-        if (!(expression instanceof Literal.Text text)) {
-            return expression;
-        }
-        Diagnostics diagnostics = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
-                .filter(_ -> !diagnostics.hasErrors())
-                .orElse(expression);
     }
 
     private <T> Optional<T> reportInvalid(String detail, Expression expression) {

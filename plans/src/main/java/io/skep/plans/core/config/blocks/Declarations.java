@@ -1,6 +1,7 @@
 package io.skep.plans.core.config.blocks;
 
 import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.UnsetVariable;
 import io.skep.plans.hcl.data.BareNumbers;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -8,7 +9,6 @@ import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.hcl.syntax.Document;
-import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.FieldHints;
 import io.skep.plans.text.SourceRange;
@@ -93,10 +93,7 @@ public final class Declarations {
      * expression other than the literal {@code false} is assumed to be true.
      */
     public boolean hasSensitiveVariable() {
-        return variables.values().stream()
-                .flatMap(block ->
-                        Stream.of("sensitive", "ephemeral").flatMap(name -> block.body().attribute(name).stream()))
-                .anyMatch(flag -> !(flag.expression() instanceof Literal.Bool literal) || literal.value());
+        return variables.values().stream().anyMatch(UnsetVariable::mayBeSensitive);
     }
 
     /** Returns whether the {@code skep} block adds Terraform's files and variables to the root module. */

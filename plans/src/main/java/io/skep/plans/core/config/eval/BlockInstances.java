@@ -276,13 +276,7 @@ final class BlockInstances {
      * replacement of just its own host.
      */
     private static void keepNamedHosts(SortedSet<Address> dependencies, DecodedBody body) {
-        Set<Address> named = OpaqueValues.origins(List.of(body.values())).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .filter(address -> address.is(Kinds.HOST))
-                .collect(Collectors.toSet());
-        if (!named.isEmpty()) {
-            dependencies.removeIf(dependency -> dependency.is(Kinds.HOST) && !named.contains(dependency));
-        }
+        keepNamed(dependencies, body, address -> address.is(Kinds.HOST));
     }
 
     /**
@@ -297,12 +291,13 @@ final class BlockInstances {
     private void keepNamedInModules(SortedSet<Address> ofRepetition, DecodedBody body) {
         Predicate<Address> isInModule = address -> !address.module().equals(location.path())
                 && (Kinds.isProviderResource(address.kind()) || address.is(Kinds.DATA));
-        Set<Address> named = OpaqueValues.origins(List.of(body.values())).stream()
-                .map(origin -> Address.parse(origin.resource()))
-                .filter(isInModule)
-                .collect(Collectors.toSet());
+        keepNamed(ofRepetition, body, isInModule);
+    }
+
+    private static void keepNamed(SortedSet<Address> dependencies, DecodedBody body, Predicate<Address> among) {
+        Set<Address> named = Address.originsOf(body.values()).filter(among).collect(Collectors.toSet());
         if (!named.isEmpty()) {
-            ofRepetition.removeIf(isInModule.and(dependency -> !named.contains(dependency)));
+            dependencies.removeIf(among.and(dependency -> !named.contains(dependency)));
         }
     }
 

@@ -6,7 +6,6 @@ import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.core.config.scope.Lazy;
 import io.skep.plans.core.config.scope.ModuleLocation;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.ReferenceFinder;
 import io.skep.plans.hcl.eval.ReferenceFinder.Reference;
 import io.skep.plans.hcl.parser.HclSyntax;
@@ -21,7 +20,6 @@ import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
 import java.util.List;
@@ -81,7 +79,7 @@ final class DependsOn {
     }
 
     private List<Address> resolve(Expression expression) {
-        Expression item = withoutResourcePrefix(expression instanceof Literal.Text text ? parse(text) : expression);
+        Expression item = withoutResourcePrefix(HclSyntax.parseIfString(expression));
         List<Reference> references = ReferenceFinder.findAll(item);
         if (references.size() != 1 || !isTraversal(item)) {
             reportInvalid("Expected a reference to a block, such as host.web.", expression);
@@ -197,17 +195,6 @@ final class DependsOn {
             case Literal.Decimal decimal -> Optional.of(decimal.value().toPlainString());
             default -> Optional.empty();
         };
-    }
-
-    /**
-     * Parses an address that is given as a string. Returns the string itself if it is not a valid
-     * expression.
-     */
-    private Expression parse(Literal.Text text) {
-        Diagnostics diagnostics = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
-                .filter(_ -> !diagnostics.hasErrors())
-                .orElse(text);
     }
 
     private void reportInvalid(String detail, Expression expression) {

@@ -175,24 +175,16 @@ final class ModuleEvaluation {
      */
     List<DeclaredBlock> declaredBlocks(boolean withInstances) {
         List<DeclaredBlock> declared = new ArrayList<>();
-        blocks.values()
-                .forEach(blocksByName -> blocksByName
-                        .values()
-                        .forEach(block -> declared.addAll(DeclaredBlockReader.read(
-                                block,
-                                withInstances
-                                        ? evaluation
-                                                .attempt(block.blockAddress(), block::find)
-                                                .orElse(List.of())
-                                        : List.of(),
-                                formerInstances(block.block(), block.blockAddress()),
-                                evaluation))));
+        for (BlockInstances block : allBlocks()) {
+            List<BlockInstance> instances = withInstances
+                    ? evaluation.attempt(block.blockAddress(), block::find).orElse(List.of())
+                    : List.of();
+            declared.addAll(DeclaredBlockReader.read(
+                    block, instances, formerInstances(block.block(), block.blockAddress()), evaluation));
+        }
         // Like prevent_destroy, a provisioner also applies to module instances that the topology no longer declares, so
         // the provisioners of a stand-in are collected too.
-        blocks.values()
-                .forEach(blocksByName -> blocksByName
-                        .values()
-                        .forEach(block -> shared.provisioners().addAll(block.provisioners())));
+        allBlocks().forEach(block -> shared.provisioners().addAll(block.provisioners()));
         if (!withInstances) {
             new DirectivesReader(
                             evaluation,
@@ -217,7 +209,7 @@ final class ModuleEvaluation {
         if (!writtenCountsFit()) {
             return;
         }
-        blocks.values().forEach(blocksByName -> blocksByName.values().forEach(assembly::add));
+        allBlocks().forEach(assembly::add);
         modules.values().forEach(calls -> calls.assemble(assembly));
         providers.assemble(assembly);
         evaluatedOutputs();
@@ -227,8 +219,7 @@ final class ModuleEvaluation {
 
     /** Expands the blocks whose {@code count} is a number, so that too many are refused before the first becomes a resource. */
     private boolean writtenCountsFit() {
-        blocks.values().stream()
-                .flatMap(blocksByName -> blocksByName.values().stream())
+        allBlocks().stream()
                 .filter(block -> ModuleDirectories.writtenCount(block.block()) > 1)
                 .forEach(block -> evaluation.attemptAction(block.blockAddress(), block::find));
         return evaluation.addInstances(0) <= Topology.MAX_INSTANCES;
@@ -236,10 +227,14 @@ final class ModuleEvaluation {
 
     /** Returns where the resource blocks of this module and its descendants are written. */
     Stream<SourceRange> blockRanges() {
-        Stream<SourceRange> own = blocks.values().stream()
-                .flatMap(blocksByName -> blocksByName.values().stream())
-                .map(block -> block.block().range());
+        Stream<SourceRange> own = allBlocks().stream().map(block -> block.block().range());
         return Stream.concat(own, modules.values().stream().flatMap(ModuleCalls::blockRanges));
+    }
+
+    private List<BlockInstances> allBlocks() {
+        return blocks.values().stream()
+                .flatMap(blocksByName -> blocksByName.values().stream())
+                .toList();
     }
 
     private AddressReader addressReader(ModuleLocation base) {
@@ -260,8 +255,7 @@ final class ModuleEvaluation {
     /** Returns the addresses of all resources in this module and its descendants. */
     SortedSet<Address> addresses() {
         TreeSet<Address> addresses = new TreeSet<>();
-        blocks.values()
-                .forEach(blocksByName -> blocksByName.values().forEach(block -> addresses.addAll(block.addresses())));
+        allBlocks().forEach(block -> addresses.addAll(block.addresses()));
         modules.values().forEach(calls -> addresses.addAll(calls.addresses()));
         return addresses;
     }
@@ -343,15 +337,7 @@ final class ModuleEvaluation {
         }
         declarations.modules().forEach((name, block) -> modules.put(name, new ModuleCalls(block, this, evaluation)));
         roots.put("module", new ModuleGroup(modules));
-        roots.put(
-                "var",
-                new ValueGroup(
-                        "variable",
-                        "Declare it with variable \"NAME\" {}.",
-                        evaluation,
-                        variables.values(),
-                        Map.of(),
-                        _ -> Scope.EMPTY));
+        roots.put("var", variables.root());
         roots.put("local", createLocals());
         roots.put("path", new Root.Plain(paths()));
         roots.put("skep", new Root.Plain(Entries.NONE.with("workspace", Values.text(shared.workspace()))));

@@ -142,18 +142,15 @@ final class Repetition {
 
     private boolean checkKnownAndNotSensitive(Value value, String name, SourceRange range) {
         if (OpaqueValues.isUnknown(value)) {
-            List<String> awaited = OpaqueValues.origins(List.of(value)).stream()
-                    .map(Value.Origin::resource)
-                    .distinct()
-                    .toList();
+            EvaluationStatus.Awaits awaited = EvaluationStatus.Awaits.of(List.of(value));
             evaluation.report(Diagnostic.error(
                             name + " known only after apply",
                             "The number of instances must be known at plan time, but this value depends on "
                                     + OpaqueValues.describeUnknown(value) + ".",
                             range)
                     .withHint("Use a value that the topology or the state holds, or apply those resources first.")
-                    .with(new EvaluationStatus.Awaits(awaited)));
-            if (!awaited.isEmpty()) {
+                    .with(awaited));
+            if (!awaited.resources().isEmpty()) {
                 throw new Unresolved();
             }
             return false;

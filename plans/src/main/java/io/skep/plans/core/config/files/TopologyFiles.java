@@ -283,7 +283,7 @@ public final class TopologyFiles {
     public static List<Path> selectVariableFiles(List<Path> files) {
         return Stream.of("skep\\.skepvars(\\.json)?", ".*\\.auto\\.skepvars(\\.json)?")
                 .flatMap(pattern -> files.stream()
-                        .filter(file -> !isMetadata(file) && fileName(file).matches(pattern))
+                        .filter(file -> !isMetadata(file) && name(file).matches(pattern))
                         .sorted())
                 .toList();
     }
@@ -293,10 +293,6 @@ public final class TopologyFiles {
      * original file, so they would otherwise be loaded.
      */
     public static boolean isMetadata(Path file) {
-        return fileName(file).startsWith("._") || fileName(file).startsWith(".#");
-    }
-
-    private static String fileName(Path file) {
-        return String.valueOf(file.getFileName());
+        return name(file).startsWith("._") || name(file).startsWith(".#");
     }
 }

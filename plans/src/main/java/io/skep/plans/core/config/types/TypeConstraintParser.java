@@ -2,7 +2,6 @@ package io.skep.plans.core.config.types;
 
 import io.skep.plans.core.config.scope.EvaluationState;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.EvaluationFailure;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Expression;
@@ -12,10 +11,10 @@ import io.skep.plans.hcl.syntax.Expression.ObjectEntry;
 import io.skep.plans.hcl.syntax.Expression.TupleConstructor;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.hcl.syntax.Literal;
-import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -121,9 +120,8 @@ public final class TypeConstraintParser {
     }
 
     private static Expression parseString(Literal.Text text) {
-        Diagnostics diagnostics = new Diagnostics();
-        return HclSyntax.parseExpression(new SourceFile(text.range().file(), text.value()), diagnostics)
-                .filter(expression -> !diagnostics.hasErrors() && !(expression instanceof Literal))
+        return Optional.of(HclSyntax.parseIfString(text))
+                .filter(expression -> !(expression instanceof Literal))
                 .orElseThrow(() -> invalidType("\"" + text.value() + "\" is not a type.", text));
     }
 
