@@ -6,7 +6,6 @@ import io.skep.plans.hcl.eval.StrictEvaluation.OperandDepth;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Expression.GetAttribute;
 import io.skep.plans.hcl.syntax.Expression.GetIndex;
-import io.skep.plans.hcl.syntax.Expression.SplatItem;
 import io.skep.plans.hcl.syntax.Expression.Variable;
 import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Root;
@@ -49,15 +48,8 @@ final class AccessEvaluator {
         this.strict = strict;
     }
 
-    Value evaluateVariable(Variable variable, Scope scope) {
-        return switch (resolveRoot(variable.name(), variable.range(), scope)) {
-            case Root.Plain(Value value) -> value;
-            case Root.Group group -> group.whole();
-        };
-    }
-
-    Value evaluateSplatItem(SplatItem item, Scope scope) {
-        return switch (resolveRoot(ExpressionPrinter.SPLAT_ITEM, item.range(), scope)) {
+    Value evaluateName(String name, SourceRange range, Scope scope) {
+        return switch (resolveRoot(name, range, scope)) {
             case Root.Plain(Value value) -> value;
             case Root.Group group -> group.whole();
         };

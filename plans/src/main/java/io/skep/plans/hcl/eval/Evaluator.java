@@ -112,8 +112,8 @@ public final class Evaluator {
         try {
             return switch (expression) {
                 case Literal literal -> evaluateLiteral(literal);
-                case Variable variable -> access.evaluateVariable(variable, scope);
-                case SplatItem item -> access.evaluateSplatItem(item, scope);
+                case Variable variable -> access.evaluateName(variable.name(), variable.range(), scope);
+                case SplatItem item -> access.evaluateName(ExpressionPrinter.SPLAT_ITEM, item.range(), scope);
                 case GetAttribute get -> access.evaluateAttribute(get, scope);
                 case GetIndex get -> access.evaluateIndex(get, scope);
                 case Splat splat -> collections.evaluateSplat(splat, scope);

@@ -54,23 +54,23 @@ final class TemplateEvaluator {
 
     private void collect(List<TemplatePart> parts, Scope scope, Fragments fragments) {
         for (TemplatePart part : parts) {
-            switch (part) {
-                case TemplatePart.Text text -> fragments.values.add(new Text(text.value()));
-                case TemplatePart.Interpolation inner -> collectInterpolation(inner.expression(), scope, fragments);
-                case TemplatePart.IfDirective directive -> collectIf(directive, scope, fragments);
-                case TemplatePart.ForDirective loop -> collectFor(loop, scope, fragments);
+            try {
+                switch (part) {
+                    case TemplatePart.Text text -> fragments.values.add(new Text(text.value()));
+                    case TemplatePart.Interpolation inner -> collectInterpolation(inner.expression(), scope, fragments);
+                    case TemplatePart.IfDirective directive -> collectIf(directive, scope, fragments);
+                    case TemplatePart.ForDirective loop -> collectFor(loop, scope, fragments);
+                }
+            } catch (EvaluationFailure failure) {
+                fragments.failures.add(failure);
             }
         }
     }
 
     private void collectInterpolation(Expression expression, Scope scope, Fragments fragments) {
-        try {
-            Value value = evaluator.evaluateOrThrow(expression, scope);
-            requireInterpolatable(value, expression, scope);
-            fragments.values.add(value);
-        } catch (EvaluationFailure failure) {
-            fragments.failures.add(failure);
-        }
+        Value value = evaluator.evaluateOrThrow(expression, scope);
+        requireInterpolatable(value, expression, scope);
+        fragments.values.add(value);
     }
 
     private static void requireInterpolatable(Value value, Expression expression, Scope scope) {
@@ -85,40 +85,32 @@ final class TemplateEvaluator {
     }
 
     private void collectIf(TemplatePart.IfDirective directive, Scope scope, Fragments fragments) {
-        try {
-            Value condition = evaluator.evaluateOrThrow(directive.condition(), scope);
-            if (OpaqueValues.containsUnknown(condition)) {
-                fragments.values.add(condition);
-                return;
-            }
-            if (OpaqueValues.containsSecret(condition)) {
-                fragments.values.add(SENSITIVE_MARKER);
-            }
-            boolean isTrue =
-                    OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
-            collect(isTrue ? directive.whenTrue() : directive.whenFalse(), scope, fragments);
-        } catch (EvaluationFailure failure) {
-            fragments.failures.add(failure);
+        Value condition = evaluator.evaluateOrThrow(directive.condition(), scope);
+        if (OpaqueValues.containsUnknown(condition)) {
+            fragments.values.add(condition);
+            return;
         }
+        if (OpaqueValues.containsSecret(condition)) {
+            fragments.values.add(SENSITIVE_MARKER);
+        }
+        boolean isTrue =
+                OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
+        collect(isTrue ? directive.whenTrue() : directive.whenFalse(), scope, fragments);
     }
 
     private void collectFor(TemplatePart.ForDirective loop, Scope scope, Fragments fragments) {
-        try {
-            Value collection = evaluator.evaluateOrThrow(loop.header().collection(), scope);
-            if (OpaqueValues.isUnknown(collection)) {
-                fragments.values.add(collection);
-                return;
-            }
-            if (collection instanceof Value.Secret) {
-                fragments.values.add(SENSITIVE_MARKER);
-            }
-            for (Iteration iteration :
-                    Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
-                Scope inner = iteration.bodyScope(scope, loop.header());
-                collect(loop.body(), inner, fragments);
-            }
-        } catch (EvaluationFailure failure) {
-            fragments.failures.add(failure);
+        Value collection = evaluator.evaluateOrThrow(loop.header().collection(), scope);
+        if (OpaqueValues.isUnknown(collection)) {
+            fragments.values.add(collection);
+            return;
+        }
+        if (collection instanceof Value.Secret) {
+            fragments.values.add(SENSITIVE_MARKER);
+        }
+        for (Iteration iteration :
+                Iteration.over(evaluator, collection, loop.header().collection(), scope)) {
+            Scope inner = iteration.bodyScope(scope, loop.header());
+            collect(loop.body(), inner, fragments);
         }
     }
 

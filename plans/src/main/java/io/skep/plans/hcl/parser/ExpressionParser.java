@@ -59,14 +59,9 @@ final class ExpressionParser {
         Expression left = parseUnary();
         BinaryOperator operator = nextOperator();
         while (operator != null && operator.precedence() >= minPrecedence) {
-            Token operatorToken = context.tokens.read();
+            context.tokens.read();
             Expression right = parseBinary(operator.precedence() + 1);
-            left = new Binary(
-                    left,
-                    operator,
-                    context.range(operatorToken),
-                    right,
-                    left.range().to(right.range()));
+            left = new Binary(left, operator, right, left.range().to(right.range()));
             operator = nextOperator();
         }
         return left;

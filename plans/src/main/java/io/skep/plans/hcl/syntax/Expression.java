@@ -125,8 +125,7 @@ public sealed interface Expression
     record Unary(UnaryOperator operator, Expression operand, SourceRange range) implements Expression {}
 
     /** A binary operation, {@code left operator right}. */
-    record Binary(
-            Expression left, BinaryOperator operator, SourceRange operatorRange, Expression right, SourceRange range)
+    record Binary(Expression left, BinaryOperator operator, Expression right, SourceRange range)
             implements Expression {}
 
     /** A conditional expression, {@code condition ? whenTrue : whenFalse}. */

@@ -114,7 +114,6 @@ final class DynamicBlocks {
         Expression notEmpty = new Binary(
                 call("length", List.of(all), range),
                 BinaryOperator.NOT_EQUAL,
-                range,
                 call("length", List.of(new TupleConstructor(List.of(), range)), range),
                 range);
         Expression candidates = new TupleConstructor(List.of(call("concat", lists, range)), range);
