@@ -460,16 +460,7 @@ public final class ApplyOperation {
         }
 
         private ApplyResult report(State after, PlanExecutor.ExecutionResult result, List<RunFinding> findings) {
-            List<ApplyResult.Failure> failures = new ArrayList<>(result.failed().stream()
-                    .map(entry -> new ApplyResult.Failure(
-                            entry.step().id(),
-                            entry.step().step().address(),
-                            entry.step().step().title(),
-                            entry.error(),
-                            entry.convergenceOutcome(),
-                            entry.shortage(),
-                            entry.nextSteps()))
-                    .toList());
+            List<ApplyResult.Failure> failures = new ArrayList<>(result.failed());
             List<Diagnostic> warnings = new ArrayList<>(stepWarnings);
             if (isComplete(result)) {
                 Set<Address> changed = plan.steps().stream()

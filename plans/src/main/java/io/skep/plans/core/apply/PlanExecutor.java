@@ -54,7 +54,7 @@ final class PlanExecutor {
 
     private final Set<String> started = new HashSet<>();
     private final List<String> completed = new ArrayList<>();
-    private final List<StepOutcome.Failed> failed = new ArrayList<>();
+    private final List<ApplyResult.Failure> failed = new ArrayList<>();
     private final Set<Address> drainedHosts = new HashSet<>();
     private Optional<Throwable> fatalError = Optional.empty();
     private int handledStopRequests;
@@ -65,7 +65,7 @@ final class PlanExecutor {
     record ExecutionResult(
             Set<String> started,
             List<String> completed,
-            List<StepOutcome.Failed> failed,
+            List<ApplyResult.Failure> failed,
             List<String> skipped,
             Optional<Throwable> fatalError) {}
 
@@ -113,7 +113,7 @@ final class PlanExecutor {
 
     private ExecutionResult result() {
         Set<String> finishedIds = new HashSet<>(completed);
-        failed.forEach(failure -> finishedIds.add(failure.step().id()));
+        failed.forEach(failure -> finishedIds.add(failure.stepId()));
         List<String> skipped = steps.stream()
                 .map(PlannedStep::id)
                 .filter(id -> !finishedIds.contains(id))
@@ -262,7 +262,7 @@ final class PlanExecutor {
                         .filter(Effect.DrainsNode.class::isInstance)
                         .forEach(drain -> drainedHosts.add(drain.subject().host()));
             }
-            case StepOutcome.Failed failure -> failed.add(failure);
+            case StepOutcome.Failed(PlannedStep _, ApplyResult.Failure failure) -> failed.add(failure);
             case StepOutcome.Interrupted _ -> {}
             case StepOutcome.JournalFailed(PlannedStep _, Throwable cause) -> abort(cause);
         }

@@ -20,7 +20,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.CapacityException;
-import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -68,19 +67,8 @@ final class StepRunner {
 
         record Done(PlannedStep step) implements StepOutcome {}
 
-        /**
-         * The step failed.
-         *
-         * @param convergenceOutcome the outcome identifier, if every request was sent but the cluster did not reach the desired state
-         * @param shortage the capacity that the cloud provider ran out of, if that caused the failure
-         */
-        record Failed(
-                PlannedStep step,
-                String error,
-                Optional<String> convergenceOutcome,
-                Optional<CapacityShortage> shortage,
-                List<NextStep> nextSteps)
-                implements StepOutcome {}
+        /** The step failed. */
+        record Failed(PlannedStep step, ApplyResult.Failure failure) implements StepOutcome {}
 
         /** The step was interrupted and may or may not have taken effect. */
         record Interrupted(PlannedStep step) implements StepOutcome {}
@@ -280,8 +268,10 @@ final class StepRunner {
 
     private StepOutcome reportFailure(PlannedStep planned, String error, Instant start, Exception cause) {
         emit(new Event.StepFailed(planned.id(), planned.step(), error, elapsedSince(start)));
-        return new StepOutcome.Failed(
-                planned,
+        ApplyResult.Failure failure = new ApplyResult.Failure(
+                planned.id(),
+                planned.step().address(),
+                planned.step().title(),
                 error,
                 cause instanceof ConvergenceException notConverged
                         ? Optional.of(notConverged.outcome())
@@ -290,6 +280,7 @@ final class StepRunner {
                         ? Optional.of(outOfCapacity.shortage())
                         : Optional.empty(),
                 NextStep.of(cause));
+        return new StepOutcome.Failed(planned, failure);
     }
 
     /**

@@ -20,15 +20,10 @@ public record OmittedChange(Address address, String symbol, List<String> fields,
     }
 
     public static OmittedChange of(Change change) {
-        List<Difference> differences = switch (change) {
-            case Change.Update update -> update.differences();
-            case Change.Replace replace -> replace.differences();
-            case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
-        };
         return new OmittedChange(
                 change.address(),
                 change.symbol(),
-                differences.stream().map(OmittedChange::attributeOf).distinct().toList(),
+                change.differences().stream().map(OmittedChange::attributeOf).distinct().toList(),
                 change instanceof Change.Replace replace
                         && (replace.cause() == Change.Cause.REQUESTED || replace.cause() == Change.Cause.TRIGGERED));
     }

@@ -384,12 +384,7 @@ final class ChangePlanner {
     }
 
     private static boolean isTriggered(Lifecycle.Trigger trigger, @Nullable Change change) {
-        List<Difference> differences = switch (change) {
-            case Change.Update update -> update.differences();
-            case Change.Replace replace -> replace.differences();
-            case Change.NoOp _, Change.Create _, Change.Delete _, Change.Forget _ -> List.of();
-            case null -> List.of();
-        };
+        List<Difference> differences = change == null ? List.of() : change.differences();
         boolean wholeResourceChanged =
                 trigger.path().isEmpty() && (change instanceof Change.Update || change instanceof Change.Replace);
         return wholeResourceChanged

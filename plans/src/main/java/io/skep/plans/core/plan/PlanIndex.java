@@ -59,16 +59,8 @@ public final class PlanIndex {
 
     /** Returns the attributes of a resource before the apply, or none if the plan does not know them. */
     public Entries before(Address address) {
-        return switch (change(address)) {
-            case Change.Update update -> update.before();
-            case Change.Replace replace -> replace.before();
-            case Change.Delete delete -> delete.before();
-            case Change.NoOp _ ->
-                Optional.ofNullable(plan.desired().get(address))
-                        .map(Resource::spec)
-                        .orElse(Entries.NONE);
-            case Change.Create _, Change.Forget _ -> Entries.NONE;
-        };
+        Change change = change(address);
+        return (change instanceof Change.NoOp ? spec(address) : change.valuesBefore()).orElse(Entries.NONE);
     }
 
     /** Returns what an update changes, or nothing for any other change. */
