@@ -1,5 +1,7 @@
 package io.skep.plans.testing;
 
+import java.util.Locale;
+
 /** The outcome of a run or of a test file, in order of increasing severity. A file has the worst status of its runs. */
 public enum TestStatus {
     /** All assertions and expectations held. */
@@ -13,12 +15,7 @@ public enum TestStatus {
 
     /** Returns the label used in both text and JSON output. */
     public String label() {
-        return switch (this) {
-            case PASS -> "pass";
-            case SKIP -> "skip";
-            case FAIL -> "fail";
-            case ERROR -> "error";
-        };
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the more severe of the two statuses. */

@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 
 /**
  * Stores a state as a single document on an HTTP server. Each change reads the document and writes it back with {@code
@@ -54,10 +54,7 @@ public final class HttpBackend implements RemoteBackend {
 
     @Override
     public boolean create(String name, byte[] content) throws IOException {
-        return update(entries -> {
-            entries.putIfAbsent(name, content);
-            return entries;
-        });
+        return update(entries -> entries.putIfAbsent(name, content));
     }
 
     @Override
@@ -79,24 +76,18 @@ public final class HttpBackend implements RemoteBackend {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        update(entries -> {
-            entries.put(name, content);
-            return entries;
-        });
+        update(entries -> entries.put(name, content));
     }
 
     @Override
     public void remove(Collection<String> names) throws IOException {
-        update(entries -> {
-            entries.keySet().removeAll(names);
-            return entries;
-        });
+        update(entries -> entries.keySet().removeAll(names));
     }
 
     /** Empties the document and then deletes it. Emptying it first covers servers that do not implement DELETE. */
     @Override
     public void clear() throws IOException {
-        update(_ -> new TreeMap<>());
+        update(Map::clear);
         HttpResponse<byte[]> response = transport.send("DELETE", settings.address(), headers, new byte[0]);
         if (HttpTransport.isTransient(response.statusCode())) {
             throw HttpLock.failure("DELETE", response, location());
@@ -130,14 +121,14 @@ public final class HttpBackend implements RemoteBackend {
      * Applies an update to the stored entries and returns whether it changed them. Retries if another process wrote
      * first.
      */
-    private boolean update(UnaryOperator<SortedMap<String, byte[]>> updater) throws IOException {
+    private boolean update(Consumer<SortedMap<String, byte[]>> updater) throws IOException {
         mutex.lock();
         try {
             lock.releaseLeftover();
             for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
                 FetchedDocument fetched = fetch();
-                SortedMap<String, byte[]> updated =
-                        updater.apply(new TreeMap<>(fetched.document().entries()));
+                SortedMap<String, byte[]> updated = new TreeMap<>(fetched.document().entries());
+                updater.accept(updated);
                 if (hasSameEntries(updated, fetched.document().entries())) {
                     return false;
                 }
@@ -178,11 +169,11 @@ public final class HttpBackend implements RemoteBackend {
     }
 
     /** Applies an update while this process holds the server's lock, and returns whether it changed the entries. */
-    private boolean updateUnderLock(UnaryOperator<SortedMap<String, byte[]>> updater, String lockId)
+    private boolean updateUnderLock(Consumer<SortedMap<String, byte[]>> updater, String lockId)
             throws IOException {
         FetchedDocument fetched = fetch();
-        SortedMap<String, byte[]> updated =
-                updater.apply(new TreeMap<>(fetched.document().entries()));
+        SortedMap<String, byte[]> updated = new TreeMap<>(fetched.document().entries());
+        updater.accept(updated);
         if (hasSameEntries(updated, fetched.document().entries())) {
             return false;
         }

@@ -13,8 +13,6 @@ import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
 import java.math.BigDecimal;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueSerializer;
 
 /**
  * Serializes a value as JSON that {@link ValueJsonReader} reads back as an equal value. Strings, numbers, booleans,
@@ -22,7 +20,7 @@ import tools.jackson.databind.ValueSerializer;
  * {@code {"$later": ...}}, and a secret is {@code {"$secret": ...}} without its content. A map key that starts with
  * {@code $} is escaped with another {@code $}.
  */
-final class ValueJsonWriter extends ValueSerializer<Value> {
+final class ValueJsonWriter {
     private static final int MAX_PLAIN_SCALE = 40;
 
     private final SecretWriter secretWriter;
@@ -39,11 +37,6 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
     /** Returns a writer that writes secrets as digest and source. */
     static ValueJsonWriter forStorage(SecretDigest digests) {
         return new ValueJsonWriter(new DigestSecretWriter(digests));
-    }
-
-    @Override
-    public void serialize(Value value, JsonGenerator json, SerializationContext context) {
-        write(value, json);
     }
 
     void write(Value value, JsonGenerator json) {

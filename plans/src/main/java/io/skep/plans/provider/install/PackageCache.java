@@ -38,22 +38,16 @@ import java.util.zip.ZipFile;
  */
 final class PackageCache {
 
-    /** Supplies a zip, and checks the package before it enters the cache. */
-    interface Archive {
+    /**
+     * Supplies a zip, and checks the package before it enters the cache.
+     *
+     * @param checksums of which the package must have one. If there are none, any package will do
+     */
+    record Archive(Zip zip, List<String> checksums, Consumer<UnpackedPackage> verifier) {}
+
+    interface Zip {
         /** Returns the zip's path. One that must be downloaded is written to {@code scratch}. */
         Path obtain(Path scratch) throws IOException;
-
-        /** Returns checksums of which the package must have one. If there are none, any package will do. */
-        List<String> checksums();
-
-        default void verify(UnpackedPackage unpacked) {}
-    }
-
-    private record LocalZip(Path path, List<String> checksums) implements Archive {
-        @Override
-        public Path obtain(Path scratch) {
-            return path;
-        }
     }
 
     private static final String FILES = "files";
@@ -88,7 +82,7 @@ final class PackageCache {
     UnpackedPackage open(ProviderRelease release, Path path) throws IOException {
         return Files.isDirectory(path)
                 ? new UnpackedPackage(release, path, List.of(hashes.h1(path)))
-                : add(release, new LocalZip(path, List.of("zh:" + hashes.sha256(path))));
+                : add(release, new Archive(_ -> path, List.of("zh:" + hashes.sha256(path)), _ -> {}));
     }
 
     /** Returns the build that has one of the archive's checksums, or else unpacks it. Runs that add a release take turns. */
@@ -116,7 +110,7 @@ final class PackageCache {
         Optional<UnpackedPackage> cached = builds(release).stream()
                 .filter(build -> build.hashes().stream().anyMatch(archive.checksums()::contains))
                 .findFirst();
-        cached.ifPresent(archive::verify);
+        cached.ifPresent(archive.verifier());
         return cached;
     }
 
@@ -126,7 +120,7 @@ final class PackageCache {
         LocalDirectory.deleteRecursively(work);
         try {
             Path files = Files.createDirectories(work.resolve("new").resolve(FILES));
-            Path zip = archive.obtain(work.resolve(release.zipName()));
+            Path zip = archive.zip().obtain(work.resolve(release.zipName()));
             String zipDigest = hashes.sha256(zip);
             List<String> expected = archive.checksums();
             // A zip is not opened if its own checksum can already rule it out.
@@ -140,7 +134,7 @@ final class PackageCache {
             if (!unpacked.matches(expected)) {
                 throw corrupt(release);
             }
-            archive.verify(unpacked);
+            archive.verifier().accept(unpacked);
             Files.writeString(files.resolveSibling(HASH), hash);
             Path entry = directory.resolve(zipDigest);
             if (intact(release, entry).isEmpty()) {

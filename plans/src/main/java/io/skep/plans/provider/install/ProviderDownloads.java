@@ -6,7 +6,6 @@ import io.skep.plans.provider.install.PackageOrigin.Offer;
 import io.skep.plans.provider.install.RegistryClient.Link;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -78,25 +77,13 @@ final class ProviderDownloads {
                     NextStep.manual("If you trust it, run `skep init` once with " + UNSIGNED_VARIABLE + "="
                             + release.source() + ". The lock file then guards against changes."));
         }
-        PackageCache.Archive archive = new PackageCache.Archive() {
-            @Override
-            public Path obtain(Path scratch) throws IOException {
-                return client.download(offer.zip(), scratch);
-            }
-
-            @Override
-            public List<String> checksums() {
-                return offer.checksums();
-            }
-
-            @Override
-            public void verify(UnpackedPackage build) {
-                if (!build.matches(locked)
-                        && !(signatureSuffices && offer.signer().isPresent())) {
-                    throw new UserError(build.mismatch(origin), UnpackedPackage.TRUST);
-                }
-            }
-        };
+        PackageCache.Archive archive =
+                new PackageCache.Archive(scratch -> client.download(offer.zip(), scratch), offer.checksums(), build -> {
+                    if (!build.matches(locked)
+                            && !(signatureSuffices && offer.signer().isPresent())) {
+                        throw new UserError(build.mismatch(origin), UnpackedPackage.TRUST);
+                    }
+                });
         return new Obtained(
                 cache.add(release, archive),
                 isOriginTrusted ? offer.allPlatforms() : List.of(),
