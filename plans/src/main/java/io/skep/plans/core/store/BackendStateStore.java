@@ -16,7 +16,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.state.StateFilter;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.state.StateStore;
-import io.skep.plans.core.store.BackendJournal.RunRecorder;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
@@ -170,7 +169,9 @@ public class BackendStateStore implements StateStore {
                 appender,
                 fence(),
                 this::writeSnapshot,
-                recorder(serial, opened));
+                history,
+                clock,
+                newRun(serial, opened));
         journal.append(List.of(opened));
         changeListener.run();
         return keys.map(sharedKeys -> sharedKeys.withKeyUpload(journal, state, fence()))
@@ -184,14 +185,7 @@ public class BackendStateStore implements StateStore {
         List<JournalEntry> entries = new ArrayList<>(JournalEntry.between(before, after));
         entries.add(new JournalEntry.Closed("complete"));
         journal.append(entries);
-        State next = new State(
-                before.lineage(),
-                journal.serial(),
-                after.topology(),
-                after.resources(),
-                after.outputs(),
-                after.releases(),
-                after.protections());
+        State next = after.withHeader(before.lineage(), journal.serial(), after.topology());
         journal.close(next);
         return next;
     }
@@ -283,14 +277,7 @@ public class BackendStateStore implements StateStore {
     public State supersede(State state) {
         fence().checkHeld();
         long serial = Math.max(generations().latestSerial().orElse(-1L) + 1, state.serial() + 1);
-        State next = new State(
-                state.lineage(),
-                serial,
-                state.topology(),
-                state.resources(),
-                state.outputs(),
-                state.releases(),
-                state.protections());
+        State next = state.withHeader(state.lineage(), serial, state.topology());
         List<RunChange> changes = changesTo(next);
         keys.ifPresent(sharedKeys -> sharedKeys.reencrypt(next, fence()));
         writeSnapshot(next);
@@ -401,10 +388,6 @@ public class BackendStateStore implements StateStore {
     /** Returns the location of the state, for messages. */
     public final String location() {
         return backend.location();
-    }
-
-    private RunRecorder recorder(long serial, JournalEntry.Opened opened) {
-        return new RunRecorder(history, clock, newRun(serial, opened));
     }
 
     private RunRecord newRun(long serial, JournalEntry.Opened opened) {

@@ -25,6 +25,7 @@ import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Numeric;
@@ -111,8 +112,8 @@ public final class Evaluator {
         try {
             return switch (expression) {
                 case Literal literal -> evaluateLiteral(literal);
-                case Variable variable -> access.evaluateVariable(variable, scope);
-                case SplatItem item -> access.evaluateSplatItem(item, scope);
+                case Variable variable -> access.evaluateName(variable.name(), variable.range(), scope);
+                case SplatItem item -> access.evaluateName(ExpressionPrinter.SPLAT_ITEM, item.range(), scope);
                 case GetAttribute get -> access.evaluateAttribute(get, scope);
                 case GetIndex get -> access.evaluateIndex(get, scope);
                 case Splat splat -> collections.evaluateSplat(splat, scope);
@@ -272,18 +273,7 @@ public final class Evaluator {
                         range);
             }
             int count = 1;
-            Iterable<Value> children = switch (value) {
-                case Value.Items(var items) -> items;
-                case Value.Entries(var entries) -> entries.values();
-                case Value.Secret secret -> List.of(secret.inner());
-                case Value.Text _,
-                        Value.Numeric _,
-                        Value.Bool _,
-                        Value.Nothing _,
-                        Value.Unique _,
-                        Value.Later _,
-                        Value.Masked _ -> List.of();
-            };
+            Iterable<Value> children = value instanceof Value.Secret secret ? List.of(secret.inner()) : Parts.of(value);
             for (Value child : children) {
                 count += countElements(child, limit - count, depthLeft - 1, range);
                 if (count > limit) {
