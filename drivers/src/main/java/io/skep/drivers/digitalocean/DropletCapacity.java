@@ -17,7 +17,7 @@ record DropletCapacity(DigitalOceanClient client) {
 
     CapacityReport check(List<NewMachine> machines) throws RemoteException, InterruptedException {
         // The account check has already warned if the token may not read the account.
-        Optional<JsonNode> limit = readIfAllowed("/account")
+        Optional<JsonNode> limit = ApiException.tolerate(error -> error.status() == 403, () -> client.get("/account"))
                 .map(reply -> reply.at("/account/droplet_limit"))
                 .filter(JsonNode::isNumber);
         if (limit.isEmpty()) {
@@ -47,16 +47,5 @@ record DropletCapacity(DigitalOceanClient client) {
     /** GPU Droplets are listed apart, and may have a limit of their own, which the API does not report. */
     private static boolean countsTowardLimit(Entries settings) {
         return !DropletSizes.hasGpu(DropletSettings.known(settings).size());
-    }
-
-    private Optional<JsonNode> readIfAllowed(String path) throws RemoteException, InterruptedException {
-        try {
-            return Optional.of(client.get(path));
-        } catch (ApiException e) {
-            if (e.status() != 403) {
-                throw e;
-            }
-            return Optional.empty();
-        }
     }
 }

@@ -242,15 +242,10 @@ record Droplets(DigitalOceanClient client, DropletSettings settings) {
      * while another action, such as the Droplet's creation, is still running.
      */
     private boolean requestDeletion(String id) throws RemoteException, InterruptedException {
-        try {
-            client.delete("/droplets/" + id);
-            return true;
-        } catch (ApiException e) {
-            if (e.status() == 422 && e.reason().contains("pending event")) {
-                return false;
-            }
-            throw e;
-        }
+        return ApiException.tolerate(
+                        error -> error.status() == 422 && error.reason().contains("pending event"),
+                        () -> client.delete("/droplets/" + id))
+                .isPresent();
     }
 
     /** Returns the body of the request that creates a Droplet, with a new host key. */

@@ -152,14 +152,10 @@ record NeutronSecurityGroups(OpenStackClient client) {
         } else {
             rule.put("remote_ip_prefix", source);
         }
-        try {
-            client.post("/security-group-rules", Map.of("security_group_rule", rule));
-        } catch (ApiException e) {
-            // The rule may already exist, created by a request whose response was lost.
-            if (!e.reason().equals("SecurityGroupRuleExists")) {
-                throw e;
-            }
-        }
+        // The rule may already exist, created by a request whose response was lost.
+        ApiException.tolerate(
+                error -> error.reason().equals("SecurityGroupRuleExists"),
+                () -> client.post("/security-group-rules", Map.of("security_group_rule", rule)));
     }
 
     private static OpenPorts parseRule(JsonNode rule, JsonNode shared) {
@@ -199,14 +195,8 @@ record NeutronSecurityGroups(OpenStackClient client) {
     }
 
     private boolean deleteIfUnused(JsonNode group) throws RemoteException, InterruptedException {
-        try {
-            client.delete("/security-groups/" + id(group));
-        } catch (ApiException e) {
-            if (e.status() == 409) {
-                return false;
-            }
-            throw e;
-        }
-        return true;
+        return ApiException.tolerate(
+                        error -> error.status() == 409, () -> client.delete("/security-groups/" + id(group)))
+                .isPresent();
     }
 }

@@ -91,14 +91,7 @@ record OpenStackClient(
         if (client.findEndpoint(ensureSession(null)).isEmpty()) {
             return Optional.empty();
         }
-        try {
-            return client.find(path);
-        } catch (ApiException e) {
-            if (e.status() != 403) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return ApiException.tolerate(error -> error.status() == 403 || isNotFound(error), () -> client.get(path));
     }
 
     String projectId() throws RemoteException, InterruptedException {

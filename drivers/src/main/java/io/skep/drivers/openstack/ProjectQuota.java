@@ -94,15 +94,12 @@ final class ProjectQuota {
 
     /** Throws if a quota is certain to be exceeded. Returns a phrase that follows "whether" if skep cannot tell. */
     Optional<String> check(List<NewMachine> machines) throws RemoteException, InterruptedException {
-        Optional<String> unchecked = Optional.of("the project's quota in " + client.location() + " allows the server");
-        try {
-            return checkKnownDemands(machines) ? Optional.empty() : unchecked;
-        } catch (ApiException e) {
-            if (e.status() != 403 && e.status() != 404) {
-                throw e;
-            }
-            return unchecked;
-        }
+        boolean checked = ApiException.tolerate(
+                        error -> error.status() == 403 || error.status() == 404, () -> checkKnownDemands(machines))
+                .orElse(false);
+        return checked
+                ? Optional.empty()
+                : Optional.of("the project's quota in " + client.location() + " allows the server");
     }
 
     /** Returns whether the flavors of all servers, and all quotas that they need, were known. */

@@ -1,7 +1,10 @@
 package io.skep.drivers.support;
 
+import io.skep.drivers.support.Waiting.ApiCall;
 import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Signals an error response or an unreadable response from a cloud's JSON API. */
 public final class ApiException extends RemoteException {
@@ -27,6 +30,19 @@ public final class ApiException extends RemoteException {
     /** Returns the cloud's error code or, if it has no codes, its message. Empty if it gave neither. */
     public String reason() {
         return reason;
+    }
+
+    /** Returns the result of a call, or empty if the cloud refuses it with an expected error. */
+    public static <T> Optional<T> tolerate(Predicate<ApiException> isExpected, ApiCall<T> call)
+            throws RemoteException, InterruptedException {
+        try {
+            return Optional.of(call.call());
+        } catch (ApiException e) {
+            if (isExpected.test(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Cuts a cloud's message to a length that fits into skep's own. */

@@ -154,14 +154,7 @@ public interface JsonClient {
     }
 
     private Optional<JsonNode> sendUnlessGone(String method, String path) throws RemoteException, InterruptedException {
-        try {
-            return Optional.of(send(method, path, null));
-        } catch (ApiException e) {
-            if (isNotFound(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ApiException.tolerate(this::isNotFound, () -> send(method, path, null));
     }
 
     private static String requestLine(String method, String path) {

@@ -73,11 +73,16 @@ record ComputeRequests(
 
     /** Reads a single resource. Returns empty if it does not exist. */
     <T> Optional<T> find(String description, Supplier<T> request) throws RemoteException {
+        return callIgnoring(GoogleErrors.NOT_FOUND, description, request);
+    }
+
+    /** Returns empty if Google responds with this HTTP status. The status 0 ignores nothing. */
+    private <T> Optional<T> callIgnoring(int status, String description, Supplier<T> request) throws RemoteException {
         return callWithRetries(description, () -> {
             try {
                 return Optional.of(request.get());
             } catch (ApiException e) {
-                if (GoogleErrors.status(e) == GoogleErrors.NOT_FOUND) {
+                if (status > 0 && GoogleErrors.status(e) == status) {
                     return Optional.empty();
                 }
                 throw e;
@@ -106,16 +111,7 @@ record ComputeRequests(
     private void executeIgnoring(int status, String errorCode, String description, Function<String, Operation> request)
             throws RemoteException {
         String requestId = UUID.randomUUID().toString();
-        Optional<Operation> started = callWithRetries(description, () -> {
-            try {
-                return Optional.of(request.apply(requestId));
-            } catch (ApiException e) {
-                if (status > 0 && GoogleErrors.status(e) == status) {
-                    return Optional.empty();
-                }
-                throw e;
-            }
-        });
+        Optional<Operation> started = callIgnoring(status, description, () -> request.apply(requestId));
         if (started.isEmpty()) {
             return;
         }
