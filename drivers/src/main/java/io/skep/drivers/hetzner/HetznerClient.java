@@ -111,19 +111,14 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
     /** Reads an object until it exists and meets a condition. */
     JsonNode poll(String what, ApiCall<Optional<JsonNode>> find, Predicate<JsonNode> awaited)
             throws RemoteException, InterruptedException {
-        Backoff backoff = channel.waiting().start(POLLING);
-        Optional<JsonNode> found = find.call();
-        while (found.filter(awaited).isEmpty()) {
-            if (!backoff.awaitNext()) {
-                throw timedOut(
-                        what,
-                        found.map(object -> object.path("status").asString("")
-                                        + (object.path("locked").asBoolean(false) ? ", locked" : ""))
-                                .orElse("not listed"));
-            }
-            found = find.call();
+        JsonNode last = channel.waiting()
+                .last(POLLING, find, found -> found.filter(awaited).isPresent())
+                .orElseThrow(() -> timedOut(what, "not listed"));
+        if (!awaited.test(last)) {
+            throw timedOut(
+                    what, last.path("status").asString("") + (last.path("locked").asBoolean(false) ? ", locked" : ""));
         }
-        return found.orElseThrow();
+        return last;
     }
 
     private static RemoteException timedOut(String what, String lastSeen) {

@@ -156,12 +156,7 @@ record NovaServers(OpenStackClient client) {
     /** Returns the server after an action. If it is idle and unchanged, the action has failed, or the reads still lag. */
     private Optional<NovaServer> awaitEffect(NovaServer server, Predicate<Optional<NovaServer>> hasEffect)
             throws RemoteException, InterruptedException {
-        Backoff backoff = client.channel().waiting().start(Waiting.VISIBILITY);
-        Optional<NovaServer> current;
-        do {
-            current = awaitTaskEnd(server);
-        } while (!hasEffect.test(current) && backoff.awaitNext());
-        return current;
+        return client.channel().waiting().last(Waiting.VISIBILITY, () -> awaitTaskEnd(server), hasEffect);
     }
 
     private NovaServer requireIdle(NovaServer server) throws RemoteException, InterruptedException {

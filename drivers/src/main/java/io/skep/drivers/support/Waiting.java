@@ -6,6 +6,7 @@ import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** How a cloud driver waits, on the real clock or a simulated one. Thread-safe. */
 public record Waiting(InstantSource clock, RetryPolicy.Sleeper sleeper) {
@@ -27,12 +28,18 @@ public record Waiting(InstantSource clock, RetryPolicy.Sleeper sleeper) {
     /** Returns the probe's first result, or empty if the attempts run out. An exception ends the polling. */
     public <T> Optional<T> poll(RetryPolicy policy, ApiCall<Optional<T>> probe)
             throws RemoteException, InterruptedException {
+        return last(policy, probe, Optional::isPresent);
+    }
+
+    /** Returns the first value that is the awaited one, or else the last, for the caller to report. */
+    public <T> T last(RetryPolicy policy, ApiCall<T> probe, Predicate<T> awaited)
+            throws RemoteException, InterruptedException {
         Backoff backoff = start(policy);
-        Optional<T> result = probe.call();
-        while (result.isEmpty() && backoff.awaitNext()) {
-            result = probe.call();
+        T value = probe.call();
+        while (!awaited.test(value) && backoff.awaitNext()) {
+            value = probe.call();
         }
-        return result;
+        return value;
     }
 
     /**

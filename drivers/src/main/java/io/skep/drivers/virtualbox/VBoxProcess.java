@@ -5,7 +5,6 @@ import io.skep.drivers.support.ToolCommand;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.Backoff;
 import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,12 +26,7 @@ record VBoxProcess(String program, String architecture) implements VBoxManage {
      */
     @Override
     public CommandResult run(ToolCommand command) throws RemoteException, InterruptedException {
-        CommandResult output = runOnce(command);
-        Backoff backoff = RETRIES.start();
-        while (isLockConflict(command, output) && backoff.awaitNext()) {
-            output = runOnce(command);
-        }
-        return output;
+        return RETRIES.last(() -> runOnce(command), output -> !isLockConflict(command, output));
     }
 
     /**

@@ -5,7 +5,6 @@ import io.skep.drivers.ExternalHosts.Status;
 import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.retry.Backoff;
 import java.util.Optional;
 import java.util.function.Predicate;
 import software.amazon.awssdk.services.ec2.model.Instance;
@@ -123,17 +122,12 @@ record InstanceControl(Ec2Region region, String hostName) {
     }
 
     private Instance await(String id, Predicate<Instance> condition) throws RemoteException, InterruptedException {
-        Backoff backoff = region.stateChangePolicy().start();
-        while (true) {
-            Instance instance = describe(id);
-            if (condition.test(instance)) {
-                return instance;
-            }
-            if (!backoff.awaitNext()) {
-                throw RemoteException.outcomeUnknown("Instance " + id + " of host " + hostName + " is still "
-                        + instance.state().nameAsString() + ". Run the command again to continue waiting");
-            }
+        Instance instance = region.stateChangePolicy().last(() -> describe(id), condition);
+        if (!condition.test(instance)) {
+            throw RemoteException.outcomeUnknown("Instance " + id + " of host " + hostName + " is still "
+                    + instance.state().nameAsString() + ". Run the command again to continue waiting");
         }
+        return instance;
     }
 
     private Instance describe(String id) throws RemoteException, InterruptedException {
