@@ -17,12 +17,7 @@ import java.util.List;
  * Removes a host and everything that its driver created for it, or releases an adopted host. Succeeds if the host no
  * longer exists.
  */
-public record DestroyHost(Address address, String driver, String name, Entries settings) implements Step {
-
-    @Override
-    public Address target() {
-        return address;
-    }
+public record DestroyHost(Address address, String driver, String name, Entries settings) implements Step.OnResource {
 
     @Override
     public String title() {

@@ -73,15 +73,8 @@ record HostRefresher(MachineIdentity identity) {
      */
     private static boolean awaitsFirstContact(ReadContext context, RefreshTarget host, Entries outputs)
             throws InterruptedException {
-        if (!AcceptHostKey.isUnfinished(host) && !hasKeyOfUserData(context, host, outputs)) {
-            return false;
-        }
-        try {
-            context.connectReadOnly(host.address(), Entries.NONE.updatedWith(outputs));
-            return false;
-        } catch (RemoteException _) {
-            return true;
-        }
+        return (AcceptHostKey.isUnfinished(host) || hasKeyOfUserData(context, host, outputs))
+                && !VmAccess.admits(context, host.address(), Entries.NONE.updatedWith(outputs));
     }
 
     /**

@@ -25,7 +25,7 @@ public record PowerHost(
         String driver,
         String name,
         Entries settings,
-        @JsonProperty("wanted") Power desired) implements Step {
+        @JsonProperty("wanted") Power desired) implements Step.OnResource {
 
     /**
      * Returns the step for a host's stored spec.
@@ -61,11 +61,6 @@ public record PowerHost(
                 + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name
                 + "` before you power it off, and `skep activate " + name + "` after it is back on."
                 + " To reboot it, run `skep restart " + name + "`.");
-    }
-
-    @Override
-    public Address target() {
-        return address;
     }
 
     @Override
@@ -114,17 +109,12 @@ public record PowerHost(
     }
 
     /** The first half of a power cycle. It differs from powering off only in its effect, because the machine comes back. */
-    public record OffForRestart(Address address, String driver, String name, Entries settings) implements Step {
+    public record OffForRestart(Address address, String driver, String name, Entries settings) implements Step.OnResource {
 
         /** Returns the step for a host's stored spec. The driver must {@linkplain PowerHost#canCycle support it}. */
         public static OffForRestart of(Address address, Entries storedSpec) {
             HostSpec spec = HostSpec.of(address, storedSpec);
             return new OffForRestart(address, spec.driver(), spec.name(), spec.settings());
-        }
-
-        @Override
-        public Address target() {
-            return address;
         }
 
         @Override

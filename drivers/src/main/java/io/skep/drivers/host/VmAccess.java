@@ -83,15 +83,16 @@ public final class VmAccess {
             return Optional.empty();
         }
         Value present = HostSpec.Stored.of(target.spec()).access().get("key");
-        return !admits(context, target, present) && admits(context, target, former)
+        return !admits(context, target.address(), target.outputs().with("key", present))
+                        && admits(context, target.address(), target.outputs().with("key", former))
                 ? Optional.of(former)
                 : Optional.empty();
     }
 
-    /** Returns whether skep can log in to the host with this SSH key file. */
-    private static boolean admits(ReadContext context, RefreshTarget host, Value key) throws InterruptedException {
+    /** Returns whether skep can log in to the host as these outputs describe it. */
+    static boolean admits(ReadContext context, Address host, Entries outputs) throws InterruptedException {
         try {
-            context.connectReadOnly(host.address(), host.outputs().with("key", key));
+            context.connectReadOnly(host, outputs);
             return true;
         } catch (RemoteException _) {
             return false;

@@ -7,7 +7,6 @@ import io.skep.drivers.support.HostLabels;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -134,7 +133,7 @@ final class SharedLabResources {
     void removeIfUnused() throws RemoteException, InterruptedException {
         lock.writeLock().lockInterruptibly();
         try {
-            if (listHosts().isEmpty()) {
+            if (LabContainers.list(docker).hasNoneOwnedBy(owner)) {
                 key.remove();
                 Optional<LabeledObject> network = findNetworkByName().filter(candidate -> candidate.belongsTo(owner));
                 if (network.isPresent()) {
@@ -144,11 +143,5 @@ final class SharedLabResources {
         } finally {
             lock.writeLock().unlock();
         }
-    }
-
-    private List<LabeledObject> listHosts() throws RemoteException, InterruptedException {
-        return LabeledObject.parseAll(docker.runChecked(LabCommands.listContainers())).stream()
-                .filter(container -> container.belongsTo(owner))
-                .toList();
     }
 }

@@ -19,7 +19,6 @@ import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -53,7 +52,7 @@ public record ConfigureFirewall(Address address, Entries spec) implements Step {
     @Override
     public List<Effect> effects(PlanContext context) {
         boolean isInUse = context.change(target()) instanceof Change.Replace replace
-                ? HostOutputs.of(replace.after()).driver().equals(Optional.of("generic"))
+                ? HostOutputs.of(replace.after()).isGeneric()
                 : !(context.observed(target()) instanceof Observed.Absent);
         return isInUse ? List.of(new Effect.ClosesPorts(target())) : List.of();
     }

@@ -119,13 +119,9 @@ public abstract class OnHostType implements ResourceType, OnHosts, Rehearsable {
     /** Returns whether the machine still exists after the plan, even if the topology no longer has it. */
     public static boolean hostRemains(PlanContext context, Address host) {
         return switch (context.change(host)) {
-            case Change.Delete delete -> isGeneric(delete.before());
-            case Change.Replace replace -> isGeneric(replace.before());
+            case Change.Delete delete -> HostOutputs.of(delete.before()).isGeneric();
+            case Change.Replace replace -> HostOutputs.of(replace.before()).isGeneric();
             case Change.NoOp _, Change.Create _, Change.Update _, Change.Forget _ -> true;
         };
-    }
-
-    private static boolean isGeneric(Entries host) {
-        return HostOutputs.of(host).driver().equals(Optional.of("generic"));
     }
 }

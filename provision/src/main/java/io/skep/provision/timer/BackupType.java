@@ -24,6 +24,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.EngineFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,10 +121,9 @@ public final class BackupType extends TimerType {
         if (!(timer instanceof Observed.Present(Entries values, Entries outputs))) {
             return timer;
         }
-        String file = context.connectReadOnly(host)
-                .download(BackupScript.environmentOf(BackupSpec.of(values).volume()))
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .orElse("");
+        String file = EngineFiles.readText(
+                context.connectReadOnly(host),
+                BackupScript.environmentOf(BackupSpec.of(values).volume()));
         List<Entries> specs = Stream.concat(target.desired().stream(), target.stored().stream())
                 .toList();
         Entries observed = values.overlaidWith((Entries) hide(BackupSpec.parseExports(file), specs))

@@ -6,7 +6,6 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.config.SensitiveAttributes;
 import io.skep.plans.core.model.Resource;
-import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.schema.Attribute;
@@ -15,7 +14,6 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -79,9 +77,6 @@ public final class SshBlock implements BlockType {
     /** A host that skep created has the generated key even if the topology has since named another one. */
     private static boolean mayHaveGeneratedKey(Resource host) {
         HostSpec spec = HostSpec.of(host.address(), host.spec());
-        return !Drivers.named(spec.driver()).adopts()
-                || Values.textOf(spec.settings(), "key")
-                        .filter(key -> GeneratedKeys.isSshKey(Path.of(key)))
-                        .isPresent();
+        return !Drivers.named(spec.driver()).adopts() || RotationRule.isGenerated(spec.settings());
     }
 }

@@ -17,7 +17,6 @@ import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.step.prepare.StorageChange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -155,7 +154,7 @@ public enum EnginePart {
     /** A host that is replaced by another existing server may find an engine in use there, which no refresh has read. */
     private boolean mayRestartOnNextServer(Address engine, PlanContext context) {
         if (!(context.change(engine.host()) instanceof Change.Replace host)
-                || !HostOutputs.of(host.after()).driver().equals(Optional.of("generic"))) {
+                || !HostOutputs.of(host.after()).isGeneric()) {
             return false;
         }
         Entries spec = context.spec(engine).orElse(Entries.NONE);

@@ -3,6 +3,7 @@ package io.skep.provision.engine.step.prepare;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Wording;
 import io.skep.provision.engine.daemon.DaemonSettings;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
@@ -165,9 +166,7 @@ public final class StorageChange {
     }
 
     public static String abbreviate(List<String> names) {
-        return names.size() <= MAX_NAMES
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
+        return Wording.list(names, MAX_NAMES);
     }
 
     private boolean changesDataRoot() {
