@@ -139,15 +139,11 @@ record HetznerResources(HetznerClient client, HostTag tag) {
     private long ensureShared(String kind, String suffix, Map<String, Object> fields)
             throws RemoteException, InterruptedException {
         String owner = HetznerLabels.id(tag.owner());
-        return ensure(kind, "skep-" + owner + "-" + suffix, Map.of(HetznerLabels.OWNER, owner), fields);
-    }
-
-    private long ensure(String kind, String name, Map<String, String> labels, Map<String, Object> fields)
-            throws RemoteException, InterruptedException {
+        String name = "skep-" + owner + "-" + suffix;
         ApiCall<Optional<JsonNode>> find =
                 () -> client.all(kind + "s", "name=" + name).stream().findFirst();
         Map<String, Object> request = new TreeMap<>(fields);
-        request.putAll(Map.of("name", name, "labels", labels));
+        request.putAll(Map.of("name", name, "labels", Map.of(HetznerLabels.OWNER, owner)));
         try {
             return client.channel()
                     .waiting()

@@ -113,7 +113,8 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                         settings,
                         templateDisk.ensure(settings.vmSettings().image(), site));
             }
-            return new VmPower(vboxManage, site).ensureRunning(tag, settings);
+            new VmPower(vboxManage, site).ensureRunning(tag, settings);
+            return true;
         });
         VirtualMachine machine = VirtualMachines.list(vboxManage).find(tag).orElseThrow();
         Found host = machine.toFound(loginKey(site));

@@ -12,11 +12,8 @@ import io.skep.plans.remote.RemoteException;
  */
 record VmPower(VBoxManage vbox, Site site) {
 
-    /**
-     * Ensures that the machine is running with the desired size and SSH key. Returns whether it had to be started or
-     * resumed.
-     */
-    boolean ensureRunning(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
+    /** Ensures that the machine is running with the desired size and SSH key. */
+    void ensureRunning(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
         VirtualMachine machine = read(tag);
         boolean keyAuthorized = machine.acceptsKey(new LoginKey(site, "virtualbox"));
         if (!keyAuthorized || !machine.hasSizeOf(settings.vmSettings())) {
@@ -29,15 +26,11 @@ record VmPower(VBoxManage vbox, Site site) {
             vbox.runChecked(VBoxCommands.resize(machine.id(), settings.vmSettings()));
             machine = read(tag);
         }
-        if (machine.isRunning()) {
-            return false;
-        }
         if (machine.state().equals("paused")) {
             vbox.runChecked(VBoxCommands.resume(machine.id()));
-            return true;
+        } else if (!machine.isRunning()) {
+            start(machine, tag);
         }
-        start(machine, tag);
-        return true;
     }
 
     private void start(VirtualMachine machine, HostTag tag) throws RemoteException, InterruptedException {

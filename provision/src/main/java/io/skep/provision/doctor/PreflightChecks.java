@@ -64,12 +64,7 @@ record PreflightChecks(
 
     /** Returns the findings from comparing the hosts that will form one swarm. */
     List<Problem> checkAcrossHosts() {
-        if (hosts.joining().isEmpty()) {
-            return List.of();
-        }
-        List<Problem> findings = new ArrayList<>();
-        findReferenceHost().ifPresent(reference -> findings.addAll(checkClocks(reference)));
-        return findings;
+        return findReferenceHost().map(this::checkClocks).orElse(List.of());
     }
 
     private List<Problem> checkClocks(Address reference) {

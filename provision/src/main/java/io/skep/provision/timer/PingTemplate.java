@@ -13,11 +13,6 @@ record PingTemplate(String template, String call) {
     private static final String SEND_PING = Scripts.load(PingTemplate.class, "ping.sh");
 
     String render(boolean pings) {
-        return (pings ? SEND_PING : "") + body(pings);
-    }
-
-    /** Returns the code without the definition of {@code send_ping}. */
-    String body(boolean pings) {
-        return template.replace(SLOT, pings ? call + "\n" : "");
+        return pings ? SEND_PING + template.replace(SLOT, call + "\n") : template.replace(SLOT, "");
     }
 }

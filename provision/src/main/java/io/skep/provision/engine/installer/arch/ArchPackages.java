@@ -100,12 +100,6 @@ public final class ArchPackages
         return Command.readOnly("pacman", "-Q", "docker");
     }
 
-    /** Returns a no-op, because no package is held. */
-    @Override
-    public Command releaseHold() {
-        return Command.mutating("true");
-    }
-
     @Override
     public Command uninstall() {
         return PackageScript.of(PACMAN_FUNCTION + "! pacman -Q docker || pac -Rs docker\n");

@@ -18,6 +18,8 @@ import java.util.Optional;
  * the host and a symlink selects the active one, which allows a rollback to the previous engine.
  *
  * @param archive the archive's location and checksum
+ *
+ * <p>Nothing is held, because no package manager upgrades these binaries. The download itself reports DNS failures.
  */
 public record BinaryArchive(InstallerFile archive) implements EngineInstaller.FromFile, EngineInstaller.Removable {
     /**
@@ -80,12 +82,6 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
     @Override
     public Optional<UploadedFile> requiredUpload() {
         return archive.upload(archivePath(), Command.readOnly("test", "-x", installDirectory() + "/dockerd"));
-    }
-
-    /** Returns a no-op, because the download itself reports DNS failures. */
-    @Override
-    public Command checkDns() {
-        return Command.readOnly("true");
     }
 
     /** Extracts the archive next to the existing ones, which does not affect the running engine. */
@@ -192,12 +188,6 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller.Fr
     public Command checkUpToDate() {
         return Command.readOnly(
                 "sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + installDirectory() + " ]");
-    }
-
-    /** Returns a no-op, because no package manager upgrades these binaries. */
-    @Override
-    public Command releaseHold() {
-        return Command.mutating("true");
     }
 
     private static Command scriptCommand(String script) {

@@ -16,6 +16,8 @@ import java.util.Optional;
  *
  * @param script the script's location and checksum
  * @param version the requested version; empty if any version is acceptable
+ *
+ * <p>The script is responsible for any version hold.
  */
 public record InstallScript(InstallerFile script, String version) implements EngineInstaller.FromFile {
 
@@ -82,12 +84,6 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     @Override
     public Command checkUpToDate() {
         return Command.readOnly("grep", "-qx", "done", STATUS_FILE);
-    }
-
-    /** Returns a no-op, because the script is responsible for any version hold. */
-    @Override
-    public Command releaseHold() {
-        return Command.mutating("true");
     }
 
     private String remotePath() {
