@@ -8,6 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.facts.KeyedLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,37 +94,33 @@ public record AuditFacts(
 
     /** Parses the output of {@link AuditProbe#COMMAND}. */
     static AuditFacts parse(String output) {
-        TreeMap<String, List<String>> lines = new TreeMap<>();
-        output.lines().forEach(line -> {
-            String[] fields = line.split(" ", 2);
-            lines.computeIfAbsent(fields[0], _ -> new ArrayList<>()).add(fields.length == 2 ? fields[1] : "");
-        });
+        KeyedLines lines = KeyedLines.of(output.lines());
         return new AuditFacts(
-                INFO.read(firstJsonObject(lines, "info")),
-                firstJsonObject(lines, "daemon"),
-                valuesOf(lines, "argument").stream()
+                INFO.read(JsonValues.parseEntries(lines.first("info").orElse(""))),
+                JsonValues.parseEntries(lines.first("daemon").orElse("")),
+                lines.all("argument").stream()
                         .map(AuditFacts::expandShortFlag)
                         .toList(),
-                parsePaths(valuesOf(lines, "place")),
-                parseFiles(valuesOf(lines, "file")),
-                valuesOf(lines, "rule"),
-                valuesOf(lines, "trusted").stream()
+                parsePaths(lines.all("place")),
+                parseFiles(lines.all("file")),
+                lines.all("rule"),
+                lines.all("trusted").stream()
                         .flatMap(members -> List.of(members.split(",", -1)).stream())
                         .filter(member -> !member.isBlank())
                         .toList(),
-                lines.containsKey("apart"),
-                valuesOf(lines, "socket"),
-                valuesOf(lines, "managers"),
-                valuesOf(lines, "container").stream()
+                lines.has("apart"),
+                lines.all("socket"),
+                lines.all("managers"),
+                lines.all("container").stream()
                         .map(JsonValues::parseEntries)
                         .map(ContainerInspection::of)
                         .toList(),
-                valuesOf(lines, "network").stream()
+                lines.all("network").stream()
                         .map(JsonValues::parseEntries)
                         .map(NETWORK::read)
                         .toList(),
-                new TreeSet<>(valuesOf(lines, "sshd")),
-                new TreeSet<>(valuesOf(lines, "free")));
+                new TreeSet<>(lines.all("sshd")),
+                new TreeSet<>(lines.all("free")));
     }
 
     /** Returns whether an engine is running and responding. */
@@ -204,14 +201,6 @@ public record AuditFacts(
         return Optional.ofNullable(SHORT_FLAGS.get(flag))
                 .map(name -> rest.isEmpty() ? name : name + "=" + rest)
                 .orElse(argument);
-    }
-
-    private static Entries firstJsonObject(SortedMap<String, List<String>> lines, String key) {
-        return JsonValues.parseEntries(lines.getOrDefault(key, List.of("")).getFirst());
-    }
-
-    private static List<String> valuesOf(SortedMap<String, List<String>> lines, String key) {
-        return List.copyOf(lines.getOrDefault(key, List.of()));
     }
 
     private static SortedMap<String, String> parsePaths(List<String> lines) {

@@ -1,10 +1,9 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.facts.KeyedLines;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
  * The data that {@link HostInspector} collected from a host. Values that the host did not report are empty or negative.
@@ -41,45 +40,37 @@ public record HostInspection(
 
     /** Parses the output of {@link HostInspector#COMMAND}. */
     static HostInspection parse(String output, Duration clockSkew) {
-        TreeMap<String, List<String>> lines = new TreeMap<>();
-        output.lines().forEach(line -> {
-            String[] fields = line.strip().split(" ", 2);
-            lines.computeIfAbsent(fields[0], _ -> new ArrayList<>()).add(fields.length == 2 ? fields[1] : "");
-        });
-        String[] swarmState = firstValue(lines, "swarm").split(" ", 2);
+        KeyedLines lines = KeyedLines.of(output.lines().map(String::strip));
+        String[] swarmState = lines.first("swarm").orElse("").split(" ", 2);
         return new HostInspection(
                 clockSkew,
-                parseNumber(firstValue(lines, "disk"), -1),
-                firstValue(lines, "kernel"),
-                firstValue(lines, "engine"),
+                number(lines, "disk").orElse(-1L),
+                lines.first("kernel").orElse(""),
+                lines.first("engine").orElse(""),
                 swarmState[0],
                 swarmState.length == 2 ? swarmState[1] : "",
-                firstValue(lines, "node"),
-                (int) parseNumber(firstValue(lines, "mtu"), -1),
-                lines.getOrDefault("missing", List.of()),
-                lines.getOrDefault("unresolved", List.of()).stream().sorted().toList(),
-                lines.getOrDefault("route", List.of()).stream()
+                lines.first("node").orElse(""),
+                number(lines, "mtu").orElse(-1L).intValue(),
+                lines.all("missing"),
+                lines.all("unresolved").stream().sorted().toList(),
+                lines.all("route").stream()
                         .map(route -> route.split(" ", 2)[0])
                         .filter(route -> route.contains("/"))
                         .toList(),
-                lines.getOrDefault("address", List.of()).stream()
+                lines.all("address").stream()
                         .map(address -> address.replaceFirst("/.*", ""))
                         .toList(),
                 new EngineDisk(
-                        firstValue(lines, "type"),
-                        parseNumber(firstValue(lines, "inodes"), -1),
-                        parseNumber(firstValue(lines, "all_inodes"), 0),
-                        firstValue(lines, "images"),
-                        parseNumber(firstValue(lines, "images_disk"), -1)),
-                firstValue(lines, "apparmor").equals("unused"));
+                        lines.first("type").orElse(""),
+                        number(lines, "inodes").orElse(-1L),
+                        number(lines, "all_inodes").orElse(0L),
+                        lines.first("images").orElse(""),
+                        number(lines, "images_disk").orElse(-1L)),
+                lines.first("apparmor").orElse("").equals("unused"));
     }
 
-    private static String firstValue(Map<String, List<String>> lines, String key) {
-        return lines.getOrDefault(key, List.of("")).getFirst();
-    }
-
-    private static long parseNumber(String text, long fallback) {
-        return text.matches("\\d{1,18}") ? Long.parseLong(text) : fallback;
+    private static Optional<Long> number(KeyedLines lines, String key) {
+        return lines.first(key).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
     }
 
     /**

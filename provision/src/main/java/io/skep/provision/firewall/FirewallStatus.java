@@ -8,12 +8,12 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.provision.facts.KeyedLines;
 import io.skep.provision.facts.TopologyFacts;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a host reports about its firewall, and the facts about the host that the rules depend on.
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param lines the output of {@link #COMMAND}
  * @param hostOutputs the outputs of the host resource
  */
-record FirewallStatus(List<String> lines, Entries hostOutputs) {
+record FirewallStatus(KeyedLines lines, Entries hostOutputs) {
 
     static final Command COMMAND = Command.readOnly("sh", "-c", """
         sshd -T 2> /dev/null | sed -n 's/^listenaddress .*:\\([0-9][0-9]*\\).*/ssh \\1/p'
@@ -45,16 +45,16 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
             throws RemoteException, InterruptedException {
         CommandResult result = connection.query(COMMAND);
         FirewallScripts.requireSuccess(result, host, "cannot read the firewall");
-        return new FirewallStatus(result.stdout().lines().toList(), hostOutputs);
+        return new FirewallStatus(KeyedLines.of(result.stdout().lines()), hostOutputs);
     }
 
     boolean has(String flag) {
-        return lines.contains(flag);
+        return lines.has(flag);
     }
 
     /** Returns whether the file {@code control}, {@code rules} or {@code members} has this content. */
     boolean hasFile(String name, String content) {
-        return has(name + " " + Sha256.hex(content));
+        return lines.all(name).contains(Sha256.hex(content));
     }
 
     /**
@@ -62,7 +62,7 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
      * listens for sshd, or if the port is forwarded, as it is from this machine's loopback address.
      */
     SortedSet<Long> sshPorts() {
-        TreeSet<Long> ports = values("ssh ").map(Long::valueOf).collect(Collectors.toCollection(TreeSet::new));
+        TreeSet<Long> ports = lines.all("ssh").stream().map(Long::valueOf).collect(Collectors.toCollection(TreeSet::new));
         if (ports.isEmpty()) {
             ports.add(22L);
         }
@@ -74,12 +74,8 @@ record FirewallStatus(List<String> lines, Entries hostOutputs) {
 
     /** Returns the interfaces whose names only start like those of Docker's bridges, such as {@code br-ex}. */
     List<String> otherBridges() {
-        return values("bridge ")
+        return lines.all("bridge").stream()
                 .filter(name -> !name.matches("br-[0-9a-f]{12}"))
                 .toList();
-    }
-
-    private Stream<String> values(String prefix) {
-        return lines.stream().filter(line -> line.startsWith(prefix)).map(line -> line.substring(prefix.length()));
     }
 }

@@ -8,6 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.RestoredSnapshot;
 import io.skep.plans.schedule.Snapshot;
+import io.skep.provision.facts.KeyedLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -116,25 +117,19 @@ public record BackupRecord(
     }
 
     static BackupRecord parse(String text) {
+        KeyedLines lines = KeyedLines.of(text.lines());
         return new BackupRecord(
-                time(text, "installed"),
-                time(text, "good"),
-                time(text, "empty"),
-                time(text, "running"),
-                value(text, "failure"),
-                value(text, "trouble"),
-                value(text, "outdated").isPresent());
+                time(lines, "installed"),
+                time(lines, "good"),
+                time(lines, "empty"),
+                time(lines, "running"),
+                lines.first("failure"),
+                lines.first("trouble"),
+                lines.has("outdated"));
     }
 
-    private static Optional<String> value(String text, String name) {
-        return text.lines()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> line.substring(name.length() + 1))
-                .findFirst();
-    }
-
-    private static Optional<Instant> time(String text, String name) {
-        return value(text, name)
+    private static Optional<Instant> time(KeyedLines lines, String name) {
+        return lines.first(name)
                 .filter(digits -> digits.matches("\\d{1,11}"))
                 .map(digits -> Instant.ofEpochSecond(Long.parseLong(digits)));
     }

@@ -5,6 +5,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.FloatingAddresses;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.facts.KeyedLines;
 import java.util.List;
 
 /**
@@ -45,14 +46,8 @@ public record HostNetwork(List<String> addresses, boolean listening, boolean soc
     }
 
     static HostNetwork parse(String output) {
-        List<String> lines = output.lines().map(String::strip).toList();
+        KeyedLines lines = KeyedLines.of(output.lines().map(String::strip));
         return new HostNetwork(
-                lines.stream()
-                        .filter(line -> line.startsWith("address "))
-                        .map(line -> line.substring("address ".length()))
-                        .distinct()
-                        .toList(),
-                lines.contains("listens"),
-                lines.contains("handed"));
+                lines.all("address").stream().distinct().toList(), lines.has("listens"), lines.has("handed"));
     }
 }

@@ -6,6 +6,7 @@ import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.engine.spec.DaemonKeys;
 import io.skep.provision.engine.spec.JsonValues;
+import io.skep.provision.facts.KeyedLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param lines the output of {@link #COMMAND}, grouped by the first word of each line
  */
-public record HostSetup(Map<String, List<String>> lines) {
+public record HostSetup(KeyedLines lines) {
 
     /**
      * Prints the setup. Unit files are read from disk, because skep reloads systemd before a restart. If there is no
@@ -71,17 +72,8 @@ public record HostSetup(Map<String, List<String>> lines) {
     private record ConfigLine(String text, String file) {}
 
     public static HostSetup read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
-        return parse(EngineFiles.requireSuccess(host.query(COMMAND)).stdout());
-    }
-
-    static HostSetup parse(String output) {
-        Map<String, List<String>> lines = new TreeMap<>();
-        output.lines()
-                .map(line -> line.split(" ", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts ->
-                        lines.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]));
-        return new HostSetup(lines);
+        return new HostSetup(KeyedLines.of(
+                EngineFiles.requireSuccess(host.query(COMMAND)).stdout().lines()));
     }
 
     /** Returns the flags that the engine will start with once {@code files} are in place. */
@@ -145,7 +137,7 @@ public record HostSetup(Map<String, List<String>> lines) {
 
     /** Returns the engine's masked units. */
     public List<String> maskedUnits() {
-        return linesOf("masked");
+        return lines.all("masked");
     }
 
     /**
@@ -156,9 +148,9 @@ public record HostSetup(Map<String, List<String>> lines) {
      */
     void writeDaemonJson(Connection host, ObjectNode daemon, boolean hasSecret)
             throws RemoteException, InterruptedException {
-        String path = firstLine("link", EngineFiles.DAEMON_JSON);
-        String mode = hasSecret ? firstLine("mode", "644").replaceFirst(".$", "0") : firstLine("mode", "644");
-        String owner = firstLine("owner", "0:0");
+        String path = lines.first("link").orElse(EngineFiles.DAEMON_JSON);
+        String mode = hasSecret ? lines.first("mode").orElse("644").replaceFirst(".$", "0") : lines.first("mode").orElse("644");
+        String owner = lines.first("owner").orElse("0:0");
         boolean hasDefaultMetadata = path.equals(EngineFiles.DAEMON_JSON) && mode.equals("644") && owner.equals("0:0");
         if (daemon.isEmpty() && hasDefaultMetadata) {
             EngineFiles.requireSuccess(host.run(Command.mutating("rm", "-f", path)));
@@ -179,7 +171,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         String file = "";
         String continued = "";
         String previous = "";
-        for (String raw : linesOf(kind)) {
+        for (String raw : lines.all(kind)) {
             String text = raw.strip();
             Matcher header = HEADER.matcher(text);
             // A line "# PATH" at the start or after a blank line begins the next file.
@@ -196,19 +188,5 @@ public record HostSetup(Map<String, List<String>> lines) {
             previous = text;
         }
         return result;
-    }
-
-    private List<String> linesOf(String kind) {
-        return lines.getOrDefault(kind, List.of());
-    }
-
-    private String firstLine(String kind, String fallback) {
-        return linesOf(kind).stream().findFirst().orElse(fallback);
-    }
-
-    /** Omits the lines, because unit files may hold credentials. */
-    @Override
-    public String toString() {
-        return "HostSetup" + lines.keySet();
     }
 }
