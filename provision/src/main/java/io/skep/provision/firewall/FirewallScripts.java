@@ -22,7 +22,6 @@ import java.util.Optional;
 public final class FirewallScripts {
 
     static final int TRIAL_SECONDS = 60;
-    static final String DIRECTORY = "/etc/skep/firewall";
 
     static final String CONTROL = """
             # Managed by skep. `sh control load` restores the confirmed rules.

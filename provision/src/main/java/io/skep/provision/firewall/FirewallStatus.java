@@ -1,6 +1,5 @@
 package io.skep.provision.firewall;
 
-import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -50,11 +49,6 @@ record FirewallStatus(KeyedLines lines, Entries hostOutputs) {
 
     boolean has(String flag) {
         return lines.has(flag);
-    }
-
-    /** Returns whether the file {@code control}, {@code rules} or {@code members} has this content. */
-    boolean hasFile(String name, String content) {
-        return lines.all(name).contains(Sha256.hex(content));
     }
 
     /**

@@ -91,23 +91,14 @@ public final class FirewallType extends OnHostType implements Prefetching {
         Entries stored = target.spec();
         Optional<Entries> applied = Stream.concat(Stream.of(stored), target.desired().stream())
                 .filter(spec ->
-                        status.hasFile("rules", FirewallScripts.file(Ruleset.render(FirewallSpec.of(spec), status))))
+                        RuleService.hasFile(status.lines(), "rules", Ruleset.render(FirewallSpec.of(spec), status)))
                 .findFirst();
         Entries values = applied.orElse(stored);
         boolean member = FirewallSpec.of(values).member();
         SortedSet<String> members = member ? Members.recorded(context, Set.of()) : new TreeSet<>();
-        Value summary;
-        if (!status.has("loaded")) {
-            summary = Values.text(NOT_LOADED);
-        } else if (!status.hasFile("control", FirewallScripts.CONTROL)) {
-            summary = Values.text("outdated");
-        } else if (applied.isEmpty() || !status.has("intact")) {
-            summary = Values.text(RULES_DIFFER);
-        } else if (!status.hasFile("members", FirewallScripts.file(Ruleset.members(members)))) {
-            summary = Values.text("members differ");
-        } else {
-            summary = status.has("enabled") ? FirewallBlock.ACTIVE : Values.text("disabled at boot");
-        }
+        Value summary = status.has("loaded")
+                ? RuleService.FIREWALL.summarize(status.lines(), applied.isPresent(), members)
+                : Values.text(NOT_LOADED);
         return new Observed.Present(values.with(FirewallBlock.STATUS, summary), outputs(member));
     }
 
@@ -128,7 +119,7 @@ public final class FirewallType extends OnHostType implements Prefetching {
 
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
-        return new SimulatedFirewall(files).respond(command);
+        return new SimulatedFirewall(RuleService.FIREWALL, files).respond(command);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.skep.provision.firewall;
 
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.KeyedLines;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -111,6 +115,30 @@ public enum RuleService {
     /** Returns the path of a file in the service's directory. */
     public String path(String file) {
         return "/etc/skep/" + directoryName + "/" + file;
+    }
+
+    /** Returns the command that reports the digests of the files. For the swarm's rules, a host without the service prints nothing. */
+    public Command status() {
+        return this == FIREWALL
+                ? FirewallStatus.COMMAND
+                : Command.readOnly("sh", "-c", "[ ! -e " + path("control") + " ] || sh " + path("control") + " status");
+    }
+
+    /** Returns whether the output of {@link #status} reports this content for the file {@code rules} or {@code members}. */
+    public static boolean hasFile(KeyedLines status, String name, String content) {
+        return status.all(name).contains(Sha256.hex(FirewallScripts.file(content)));
+    }
+
+    /** Returns the value of a firewall's {@code status} attribute, given whether the host has the rules of a known spec. */
+    public Value summarize(KeyedLines status, boolean hasKnownRules, SortedSet<String> members) {
+        if (!status.all("control").contains(Sha256.hex(script))) {
+            return Values.text("outdated");
+        } else if (!hasKnownRules || !status.has("intact")) {
+            return Values.text(FirewallType.RULES_DIFFER);
+        } else if (!hasFile(status, "members", members(members))) {
+            return Values.text("members differ");
+        }
+        return status.has("enabled") ? FirewallBlock.ACTIVE : Values.text("disabled at boot");
     }
 
     public Command install() {

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Answers the firewall's commands on a simulated host. It stores rules, but filters nothing.
+ * Answers the commands of either kind of firewall on a simulated host. It stores rules, but filters nothing.
  *
  * @param files the host's files, by path
  */
-public record SimulatedFirewall(SortedMap<String, String> files) {
+public record SimulatedFirewall(RuleService service, SortedMap<String, String> files) {
 
     /**
      * The file that lists the ports in use on a simulated host, in the format that
@@ -22,42 +22,41 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
      */
     public static final String LISTENERS = "/run/listeners";
 
-    private static final String CONTROL = FirewallScripts.DIRECTORY + "/control";
-    private static final String RULES = FirewallScripts.DIRECTORY + "/rules.nft";
-    private static final String MEMBERS = FirewallScripts.DIRECTORY + "/members.nft";
-    private static final String TRIAL = FirewallScripts.DIRECTORY + "/trial.nft";
     private static final String TRIAL_ID = "1";
 
     /** Executes a command of this package, or returns empty for any other command. */
     public Optional<CommandResult> respond(Command command) {
         String line = command.line();
+        if (line.equals(PortListener.COMMAND.line())) {
+            return success(files.getOrDefault(LISTENERS, ""));
+        } else if (!line.contains("firewall")) {
+            return Optional.empty();
+        }
+        String control = service.path("control");
         String input = command.input()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");
-        if (line.equals(FirewallStatus.COMMAND.line())) {
-            return success(status());
-        } else if (line.equals(PortListener.COMMAND.line())) {
-            return success(files.getOrDefault(LISTENERS, ""));
-        } else if (line.equals(
-                RuleService.FIREWALL.startTrial(FirewallScripts.trialSeconds()).line())) {
-            files.put(TRIAL, input);
+        if (line.equals(service.status().line())) {
+            return success(files.containsKey(control) ? status() : service == RuleService.FIREWALL ? "nft\n" : "");
+        } else if (line.startsWith("sh " + control + " try ")) {
+            files.put(file("trial"), input);
             return success(TRIAL_ID);
-        } else if (line.equals(RuleService.FIREWALL.install().line())) {
-            files.put(CONTROL, "");
-        } else if (line.equals(RuleService.FIREWALL.setMembers().line())) {
-            if (files.containsKey(CONTROL)) {
-                files.put(MEMBERS, input);
+        } else if (line.equals(service.install().line())) {
+            files.put(control, "");
+        } else if (line.equals(service.setMembers().line())) {
+            if (files.containsKey(control)) {
+                files.put(file("members"), input);
             }
-        } else if (line.equals(RuleService.FIREWALL.confirm(TRIAL_ID).line())) {
-            String trial = files.remove(TRIAL);
+        } else if (line.equals(service.confirm(TRIAL_ID).line())) {
+            String trial = files.remove(file("trial"));
             if (trial == null) {
                 return Optional.of(new CommandResult(1, "", "the time to confirm them had passed"));
             }
-            files.put(RULES, trial);
-        } else if (line.equals(RuleService.FIREWALL.undo(TRIAL_ID).line())) {
+            files.put(file("rules"), trial);
+        } else if (line.equals(service.undo(TRIAL_ID).line())) {
             undoTrial();
-        } else if (line.equals(RuleService.FIREWALL.remove().line())) {
-            files.keySet().removeAll(Set.of(CONTROL, RULES, MEMBERS, TRIAL));
+        } else if (line.equals(service.remove().line())) {
+            files.keySet().removeAll(Set.of(control, file("rules"), file("members"), file("trial")));
         } else {
             return Optional.empty();
         }
@@ -66,18 +65,21 @@ public record SimulatedFirewall(SortedMap<String, String> files) {
 
     /** Discards the rules that were not confirmed, as a reboot does. */
     public void undoTrial() {
-        files.remove(TRIAL);
+        files.remove(file("trial"));
     }
 
     private String status() {
-        if (!files.containsKey(CONTROL)) {
-            return "nft\n";
-        }
-        String table = files.containsKey(TRIAL) ? "loaded\n" : files.containsKey(RULES) ? "loaded\nintact\n" : "";
+        String table = files.containsKey(file("trial"))
+                ? "loaded\n"
+                : files.containsKey(file("rules")) ? "loaded\nintact\n" : "";
         return "nft\ninstalled\nenabled\n" + table
-                + "control " + Sha256.hex(FirewallScripts.CONTROL) + "\n"
-                + "rules " + Sha256.hex(files.getOrDefault(RULES, "")) + "\n"
-                + "members " + Sha256.hex(files.getOrDefault(MEMBERS, "")) + "\n";
+                + "control " + Sha256.hex(service.script()) + "\n"
+                + "rules " + Sha256.hex(files.getOrDefault(file("rules"), "")) + "\n"
+                + "members " + Sha256.hex(files.getOrDefault(file("members"), "")) + "\n";
+    }
+
+    private String file(String name) {
+        return service.path(service == RuleService.FIREWALL ? name + ".nft" : name);
     }
 
     private static Optional<CommandResult> success(String output) {

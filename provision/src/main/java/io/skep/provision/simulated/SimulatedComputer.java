@@ -7,6 +7,7 @@ import io.skep.provision.audit.SimulatedAudit;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
+import io.skep.provision.firewall.RuleService;
 import io.skep.provision.firewall.SimulatedFirewall;
 import io.skep.provision.firewall.owner.OwnersFirewall;
 import io.skep.provision.resource.OnHostType;
@@ -109,7 +110,7 @@ public final class SimulatedComputer {
 
     /** Reboots the host. Files are preserved. */
     public synchronized void reboot() {
-        new SimulatedFirewall(files).undoTrial();
+        new SimulatedFirewall(RuleService.FIREWALL, files).undoTrial();
         engine.reboot();
     }
 

@@ -1,7 +1,6 @@
 package io.skep.provision.firewall.swarm;
 
 import io.skep.plans.apply.ReadContext;
-import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.model.Capabilities.Prefetching;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
@@ -21,12 +20,13 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.facts.KeyedLines;
 import io.skep.provision.firewall.FirewallBlock;
-import io.skep.provision.firewall.FirewallScripts;
 import io.skep.provision.firewall.Members;
 import io.skep.provision.firewall.ReleaseFirewall;
 import io.skep.provision.firewall.RemoveFirewall;
 import io.skep.provision.firewall.RuleService;
+import io.skep.provision.firewall.SimulatedFirewall;
 import io.skep.provision.resource.OnHostType;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +46,6 @@ public final class SwarmFirewallType extends OnHostType implements Prefetching {
 
     static final RuleService SERVICE = RuleService.SWARM_FIREWALL;
     static final String PORTS = "ports";
-
-    /** Prints nothing on a host without the service. */
-    static final Command STATUS = Command.readOnly(
-            "sh", "-c", "[ ! -e " + SERVICE.path("control") + " ] || sh " + SERVICE.path("control") + " status");
 
     private static final String STATE = "status";
     private static final Value ACTIVE = Values.text("active");
@@ -106,35 +102,26 @@ public final class SwarmFirewallType extends OnHostType implements Prefetching {
 
     @Override
     public HostReads hostReads(ReadContext context, RefreshTarget target) {
-        return HostReads.of(STATUS);
+        return HostReads.of(SERVICE.status());
     }
 
     @Override
     protected Observed read(ReadContext context, RefreshTarget target, Address host)
             throws RemoteException, InterruptedException {
         CommandResult result =
-                context.prefetched(host, context.connectReadOnly(host)).query(STATUS);
-        List<String> lines = result.stdout().lines().toList();
+                context.prefetched(host, context.connectReadOnly(host)).query(SERVICE.status());
+        KeyedLines status = KeyedLines.of(result.stdout().lines());
         SortedSet<String> members = Members.current(context, Set.of());
-        if (result.isSuccess() && lines.isEmpty()) {
+        if (result.isSuccess() && result.stdout().isEmpty()) {
             // Another attempt with the same members would cut the same node off, in every apply.
             return SwarmFirewallOutputs.of(target.outputs()).wasUndoneFor(members)
                     ? new Observed.Present(target.spec(), target.outputs())
                     : new Observed.Absent();
         }
         Optional<Entries> applied = Stream.concat(Stream.of(target.spec()), target.desired().stream())
-                .filter(spec -> lines.contains("rules " + Sha256.hex(FirewallScripts.file(rules(spec)))))
+                .filter(spec -> RuleService.hasFile(status, "rules", rules(spec)))
                 .findFirst();
-        Value summary;
-        if (!lines.contains("control " + Sha256.hex(SERVICE.script()))) {
-            summary = Values.text("outdated");
-        } else if (applied.isEmpty() || !lines.contains("intact")) {
-            summary = Values.text("rules differ");
-        } else if (!lines.contains("members " + Sha256.hex(FirewallScripts.file(SERVICE.members(members))))) {
-            summary = Values.text("members differ");
-        } else {
-            summary = lines.contains("enabled") ? ACTIVE : Values.text("disabled at boot");
-        }
+        Value summary = SERVICE.summarize(status, applied.isPresent(), members);
         String problem = summary.equals(ACTIVE)
                 ? ""
                 : SwarmFirewallOutputs.of(target.outputs()).problem();
@@ -179,7 +166,7 @@ public final class SwarmFirewallType extends OnHostType implements Prefetching {
 
     @Override
     public Optional<CommandResult> simulate(Command command, SortedMap<String, String> files) {
-        return new SimulatedSwarmFirewall(files).respond(command);
+        return new SimulatedFirewall(SERVICE, files).respond(command);
     }
 
     @Override
