@@ -17,9 +17,9 @@ import java.util.Optional;
  * docker/containerd} and so on, and adds skep's own systemd units. Each archive is extracted to its own directory on
  * the host and a symlink selects the active one, which allows a rollback to the previous engine.
  *
- * @param archive the archive's location and checksum
- *
  * <p>Nothing is held, because no package manager upgrades these binaries. The download itself reports DNS failures.
+ *
+ * @param archive the archive's location and checksum
  */
 public record BinaryArchive(InstallerFile archive) implements EngineInstaller.FromFile, EngineInstaller.Removable {
     /**

@@ -14,10 +14,10 @@ import java.util.Optional;
  * in {@code VERSION}, and must create a {@code docker.service} unit. The result is verified by the version of the
  * running engine. The script stays on the host for rollbacks.
  *
+ * <p>The script is responsible for any version hold.
+ *
  * @param script the script's location and checksum
  * @param version the requested version; empty if any version is acceptable
- *
- * <p>The script is responsible for any version hold.
  */
 public record InstallScript(InstallerFile script, String version) implements EngineInstaller.FromFile {
 
