@@ -7,6 +7,7 @@ import io.skep.provision.audit.SimulatedAudit;
 import io.skep.provision.doctor.SimulatedInspection;
 import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
+import io.skep.provision.firewall.RuleService;
 import io.skep.provision.firewall.SimulatedFirewall;
 import io.skep.provision.firewall.owner.OwnersFirewall;
 import io.skep.provision.resource.OnHostType;
@@ -67,10 +68,7 @@ public final class SimulatedComputer {
                 architecture=x86_64
                 kernel=6.1.0
                 init=systemd
-                cgroups=2
                 packages=apt-get
-                memory=4194304
-                cpus=2
                 ip_vs=yes
                 """.formatted(system[0], system[1]);
     }
@@ -112,7 +110,7 @@ public final class SimulatedComputer {
 
     /** Reboots the host. Files are preserved. */
     public synchronized void reboot() {
-        new SimulatedFirewall(files).undoTrial();
+        new SimulatedFirewall(RuleService.FIREWALL, files).undoTrial();
         engine.reboot();
     }
 

@@ -14,6 +14,8 @@ import java.util.Optional;
  * in {@code VERSION}, and must create a {@code docker.service} unit. The result is verified by the version of the
  * running engine. The script stays on the host for rollbacks.
  *
+ * <p>The script is responsible for any version hold.
+ *
  * @param script the script's location and checksum
  * @param version the requested version; empty if any version is acceptable
  */
@@ -82,12 +84,6 @@ public record InstallScript(InstallerFile script, String version) implements Eng
     @Override
     public Command checkUpToDate() {
         return Command.readOnly("grep", "-qx", "done", STATUS_FILE);
-    }
-
-    /** Returns a no-op, because the script is responsible for any version hold. */
-    @Override
-    public Command releaseHold() {
-        return Command.mutating("true");
     }
 
     private String remotePath() {
