@@ -2,7 +2,6 @@ package io.skep.swarm.health;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.image.Platform;
@@ -45,7 +44,7 @@ public record ServiceDetails(Entries attributes, String stack, Map<String, Strin
                     service.name(),
                     new ServiceDetails(
                             ServiceDocument.read(service.json(), Entries.NONE, networks, Map.of()),
-                            service.labels().path(OwnerLabels.STACK).asString(""),
+                            service.stack(),
                             waiting.contains(service.id())
                                     ? obstacles(service, swarm.nodes(), tasks.getOrDefault(false, List.of()))
                                     : Map.of()));

@@ -167,8 +167,7 @@ public record HostContents(
                 .values()
                 .forEach(outputs -> Values.textOf(outputs, "name").ifPresent(accountedFor::add));
         return volumes.stream()
-                .filter(volume -> OwnerLabels.unmanagedReason(volume.labels(), context.ownership())
-                        .isPresent())
+                .filter(volume -> !volume.isLabeledBy(context.ownership()))
                 .map(SwarmVolume::name)
                 .filter(name -> !accountedFor.contains(name))
                 .sorted()

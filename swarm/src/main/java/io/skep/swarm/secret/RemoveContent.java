@@ -18,7 +18,6 @@ import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.OneOff;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import java.time.Duration;
@@ -97,8 +96,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
                 continue;
             }
             // Once the state has forgotten a version, only its labels let a later release remove it.
-            boolean isLabeled = OwnerLabels.unmanagedReason(version.labels(), context.ownership())
-                    .isEmpty();
+            boolean isLabeled = version.isLabeledBy(context.ownership());
             Optional<String> obstacle = isLabeled && forRollbacks.contains(version.id())
                     ? findOutsideUser(manager, context, version)
                     : delete(manager, context, kind, version);
@@ -136,8 +134,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
         OneOff.removeAbandoned(manager, context);
         return SwarmService.list(manager).stream()
                 .filter(service -> service.template().contentIds().contains(version.id()))
-                .filter(service -> OwnerLabels.unmanagedReason(service.labels(), context.ownership())
-                        .isPresent())
+                .filter(service -> !service.isLabeledBy(context.ownership()))
                 .map(service -> version.name() + " is in use by the service " + service.name())
                 .findFirst();
     }

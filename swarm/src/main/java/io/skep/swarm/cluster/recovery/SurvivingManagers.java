@@ -7,6 +7,7 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.swarm.engineapi.ListedContainer;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaderlessSwarm;
 import io.skep.swarm.manager.SwarmDirectory;
@@ -83,10 +84,7 @@ public record SurvivingManagers(Address best, List<String> positionDescriptions)
         SortedSet<String> names = new TreeSet<>();
         for (Address host : leaderless.responding()) {
             HostEngines.reader(context, host).containers(/* all= */ false).stream()
-                    .map(container -> container
-                            .labels()
-                            .path("com.docker.swarm.service.name")
-                            .asString(""))
+                    .map(ListedContainer::serviceName)
                     .filter(name -> !name.isEmpty())
                     .forEach(name -> names.add(name));
         }

@@ -46,8 +46,7 @@ public record SwarmService(JsonNode json) implements SwarmObject {
     public static List<SwarmService> ofStack(EngineReader manager, String stack)
             throws RemoteException, InterruptedException {
         return listAtLeast(manager, OwnerLabels.STACK + "=" + stack).stream()
-                .filter(service ->
-                        service.labels().path(OwnerLabels.STACK).asString("").equals(stack))
+                .filter(service -> service.stack().equals(stack))
                 .toList();
     }
 
@@ -92,6 +91,11 @@ public record SwarmService(JsonNode json) implements SwarmObject {
 
     public JsonNode spec() {
         return json.path("Spec");
+    }
+
+    /** Returns the name of the service's stack, or an empty string. */
+    public String stack() {
+        return labels().path(OwnerLabels.STACK).asString("");
     }
 
     public TaskTemplate template() {

@@ -81,10 +81,7 @@ public record ReplicaStatus(
                 .map(replicas -> new ReplicaStatus(
                         service.id(),
                         service.name(),
-                        replicas
-                                - surges.values().stream()
-                                        .mapToLong(Long::longValue)
-                                        .sum(),
+                        replicas - service.surgeReplicas(),
                         surges,
                         managed,
                         service.startsFirst(),

@@ -8,7 +8,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.service.spec.ServiceSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -51,7 +50,7 @@ record FirstStartSettings(PlanContext context, Database database, Entries before
     }
 
     private static String stackOf(Entries spec) {
-        return ServiceSpec.of(spec).labels().known().getOrDefault(OwnerLabels.STACK, "");
+        return ServiceSpec.of(spec).stack();
     }
 
     /** Writing out what PostgreSQL's image assumes changes nothing. */

@@ -21,7 +21,6 @@ import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.Managers;
@@ -102,11 +101,11 @@ public final class ImagesBeforeRollouts implements OrderRule {
                     changes.stream().filter(Rollouts::startsTasks).toList();
             Set<String> running = starting.stream()
                     .filter(change -> !(change instanceof Change.Create))
-                    .map(change -> stackOf(specOf(change)))
+                    .map(change -> specOf(change).stack())
                     .collect(Collectors.toSet());
             Map<Address, Change> byService = new TreeMap<>();
             starting.stream()
-                    .filter(change -> running.contains(stackOf(specOf(change))))
+                    .filter(change -> running.contains(specOf(change).stack()))
                     .forEach(change -> byService.put(change.address(), change));
             if (changes.stream().anyMatch(ArchiveLoads::arePartOf)) {
                 changes.stream()
@@ -139,10 +138,6 @@ public final class ImagesBeforeRollouts implements OrderRule {
 
     private static ServiceSpec specOf(Change change) {
         return ServiceSpec.of(change.valuesAfter().orElseThrow());
-    }
-
-    private static String stackOf(ServiceSpec service) {
-        return service.labels().known().getOrDefault(OwnerLabels.STACK, "");
     }
 
     private static boolean keepsImage(Change change) {
@@ -346,6 +341,7 @@ public final class ImagesBeforeRollouts implements OrderRule {
     }
 
     private static String stackOf(Address service, PlanContext context) {
-        return stackOf(ServiceSpec.of(context.spec(service).orElseGet(() -> context.storedSpec(service))));
+        return ServiceSpec.of(context.spec(service).orElseGet(() -> context.storedSpec(service)))
+                .stack();
     }
 }

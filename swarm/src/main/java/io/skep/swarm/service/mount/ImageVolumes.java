@@ -12,7 +12,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -108,7 +107,7 @@ public record ImageVolumes(Map<Address, List<String>> belowMounts, TaskFiles.Sea
 
     /** Returns the warning for one of {@link #belowMounts}. {@code description} names the service. */
     public static Diagnostic warning(Address service, String description, Entries spec, String path) {
-        String stack = ServiceSpec.of(spec).labels().known().getOrDefault(OwnerLabels.STACK, "");
+        String stack = ServiceSpec.of(spec).stack();
         return VolumeWarnings.IMAGE_VOLUME_NOT_MOUNTED
                 .about(
                         service,

@@ -8,7 +8,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.secret.ContentKind;
 import io.skep.swarm.secret.KeptReleases;
@@ -63,8 +62,7 @@ public final class OldReleases {
         for (ContentKind kind : ContentKind.values()) {
             for (SwarmContent content : SwarmContent.list(manager, kind)) {
                 if (!ids.contains(content.id())
-                        || OwnerLabels.unmanagedReason(content.labels(), context.ownership())
-                                .isPresent()) {
+                        || !content.isLabeledBy(context.ownership())) {
                     continue;
                 }
                 try {

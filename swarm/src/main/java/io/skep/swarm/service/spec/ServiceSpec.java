@@ -215,6 +215,11 @@ public record ServiceSpec(
         return labels.known().containsKey(OwnerLabels.STACK);
     }
 
+    /** Returns the name of the service's stack in Docker, or an empty string. */
+    public String stack() {
+        return labels.known().getOrDefault(OwnerLabels.STACK, "");
+    }
+
     /** Returns whether sending this spec to the swarm starts tasks. A scheduled job waits for its time. */
     public boolean startsTasksAtOnce() {
         return schedule.isEmpty() && !knownReplicas().equals(Optional.of(0L));

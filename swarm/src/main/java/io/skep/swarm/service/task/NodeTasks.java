@@ -64,13 +64,12 @@ final class NodeTasks {
                 .forEach(task -> tasks.put(task.id(), task));
         List<LiveTask> live = new ArrayList<>();
         for (ListedContainer container : containers()) {
-            String id = container.labels().path("com.docker.swarm.task.id").asString("");
+            String id = container.label("com.docker.swarm.task.id");
             // An image that was committed from a task passes these labels on, but not the name.
-            if (container.labels().path("com.docker.swarm.node.id").asString("").equals(nodeId)
+            if (container.label("com.docker.swarm.node.id").equals(nodeId)
                     && container.names().stream().anyMatch(name -> name.endsWith("." + id))) {
                 Optional<SwarmTask> task = Optional.ofNullable(tasks.remove(id));
-                String service =
-                        container.labels().path("com.docker.swarm.service.name").asString("");
+                String service = container.serviceName();
                 String name = task.map(known -> known.nameIn(service)).orElse(service);
                 live.add(new LiveTask(id, name + " on " + node.label(), task, Optional.of(container)));
             }

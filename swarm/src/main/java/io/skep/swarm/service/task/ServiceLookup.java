@@ -6,7 +6,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import java.util.Comparator;
 import java.util.List;
@@ -59,14 +58,10 @@ public record ServiceLookup(List<SwarmService> services) {
     /** Returns the services of the stack that has this name, with or without {@code stack.} before it. */
     List<SwarmService> ofStack(String argument) {
         return services.stream()
-                .filter(service -> !stackOf(service).isEmpty()
-                        && List.of(stackOf(service), "stack." + stackOf(service))
+                .filter(service -> !service.stack().isEmpty()
+                        && List.of(service.stack(), "stack." + service.stack())
                                 .contains(argument))
                 .toList();
-    }
-
-    private static String stackOf(SwarmService service) {
-        return service.labels().path(OwnerLabels.STACK).asString("");
     }
 
     Optional<SwarmService> byNameOrAddress(String argument) {
@@ -89,7 +84,7 @@ public record ServiceLookup(List<SwarmService> services) {
 
     private Optional<SwarmService> byComposeName(String name) {
         List<SwarmService> matches = services.stream()
-                .filter(service -> service.name().equals(stackOf(service) + "_" + name))
+                .filter(service -> service.name().equals(service.stack() + "_" + name))
                 .toList();
         if (matches.size() > 1) {
             throw new UserError("Several stacks have a service " + name + ". Name one of these: "

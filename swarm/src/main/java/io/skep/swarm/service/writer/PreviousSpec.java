@@ -19,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The spec to which a failed update goes back: the one before it, with all that the update has done to keep the service's data. */
 public final class PreviousSpec {
-    private static final String PIN = "node.labels." + NodeDocument.HOST_LABEL + "==";
 
     private PreviousSpec() {}
 
@@ -57,11 +56,11 @@ public final class PreviousSpec {
                 .toList();
         // A host that has no room for the task is the cause of the failure, and not where the data is.
         boolean keepsPin = !SoleWriter.written(previous.template()).isEmpty()
-                && before.stream().noneMatch(constraint -> constraint.startsWith(PIN))
+                && before.stream().noneMatch(constraint -> constraint.startsWith(NodeDocument.HOST_CONSTRAINT))
                 && newTasks.stream().anyMatch(task -> !task.nodeId().isEmpty());
         return service.template().constraints().stream()
                 .filter(constraint -> !before.contains(constraint))
-                .filter(constraint -> gates.contains(constraint) || (keepsPin && constraint.startsWith(PIN)))
+                .filter(constraint -> gates.contains(constraint) || (keepsPin && constraint.startsWith(NodeDocument.HOST_CONSTRAINT)))
                 .toList();
     }
 

@@ -37,8 +37,6 @@ record DataUser(
         boolean isNew,
         boolean held) {
 
-    private static final String PIN = "node.labels." + NodeDocument.HOST_LABEL + "==";
-
     static List<DataUser> allOf(Topology topology, SortedMap<Address, ResourceState> state) {
         List<DataUser> users = new ArrayList<>();
         SortedMap<Address, ServiceSpec> services = new TreeMap<>();
@@ -116,14 +114,14 @@ record DataUser(
     }
 
     static boolean isPin(String constraint) {
-        return constraint.startsWith(PIN);
+        return constraint.startsWith(NodeDocument.HOST_CONSTRAINT);
     }
 
     /** Returns the name of the host to which the last apply has tied it. */
     Optional<String> storedPin() {
         return stored.constraints().stream()
                 .filter(DataUser::isPin)
-                .map(constraint -> constraint.substring(PIN.length()))
+                .map(constraint -> constraint.substring(NodeDocument.HOST_CONSTRAINT.length()))
                 .findFirst();
     }
 }

@@ -10,7 +10,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.HclLiterals;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ObjectNames;
-import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.service.mount.ImageVolumes;
@@ -136,8 +135,7 @@ public final class FileLosses implements PlanCheck {
                     + ObjectNames.dockerName(service)
                     + "` and `skep apply`. Then rename it, and the plan prints the mount to add.";
         }
-        String stack =
-                ServiceSpec.of(after(context, successor)).labels().known().getOrDefault(OwnerLabels.STACK, "");
+        String stack = ServiceSpec.of(after(context, successor)).stack();
         String name = HclLiterals.string(volume);
         if (stack.isEmpty()) {
             return "To keep the files, add this to " + successor + ":\n  mount { source = " + name + "  target = "
@@ -194,7 +192,7 @@ public final class FileLosses implements PlanCheck {
     }
 
     private static String stackOf(PlanContext context, Address service) {
-        return ServiceSpec.of(before(context, service)).labels().known().getOrDefault(OwnerLabels.STACK, "");
+        return ServiceSpec.of(before(context, service)).stack();
     }
 
     private static Entries before(PlanContext context, Address service) {
