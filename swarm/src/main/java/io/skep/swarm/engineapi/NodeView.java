@@ -112,6 +112,14 @@ public record NodeView(ObjectNode json) {
         return text("/ManagerStatus/Addr");
     }
 
+    /** Returns the IP address in {@link #raftAddress}. */
+    public String raftIp() {
+        String address = raftAddress();
+        int colon = address.lastIndexOf(':');
+        String host = colon < 0 ? address : address.substring(0, colon);
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
     /** Returns when the node joined, in RFC 3339. */
     public String createdAt() {
         return text("/CreatedAt");

@@ -126,7 +126,7 @@ public final class NodeDocument {
     /** Returns a node's IP address. A leader may report its own as 0.0.0.0, and the other nodes use its Raft address. */
     public static String addressOf(NodeView entry) {
         return entry.address().isEmpty() || entry.address().equals("0.0.0.0")
-                ? host(entry.raftAddress())
+                ? entry.raftIp()
                 : entry.address();
     }
 
@@ -190,11 +190,5 @@ public final class NodeDocument {
 
     private static Value text(String text) {
         return text.isEmpty() ? Value.NOTHING : Values.text(text);
-    }
-
-    private static String host(String address) {
-        int colon = address.lastIndexOf(':');
-        String host = colon < 0 ? address : address.substring(0, colon);
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 }

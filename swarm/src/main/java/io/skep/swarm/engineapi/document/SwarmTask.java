@@ -39,6 +39,12 @@ public record SwarmTask(JsonNode json, Optional<TaskCause> cause) {
         return matching(manager, Map.of("service", List.of(serviceId)));
     }
 
+    /** Returns all tasks of a node that exists, including its history. */
+    public static List<SwarmTask> onNode(EngineReader manager, String nodeId)
+            throws RemoteException, InterruptedException {
+        return matching(manager, Map.of("node", List.of(nodeId)));
+    }
+
     /** Returns at least the tasks of these services, in one request at most. */
     public static List<SwarmTask> ofServices(EngineReader manager, List<SwarmService> services)
             throws RemoteException, InterruptedException {

@@ -27,7 +27,6 @@ import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.placement.Placement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -135,7 +134,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
     private Optional<String> findProblem(ApplyContext context, String id, EndedTasks endedTasks)
             throws RemoteException, InterruptedException {
         List<SwarmTask> nodeTasks =
-                Managers.executeOnce(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
+                Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, id));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
         for (SwarmTask task : nodeTasks) {
             boolean shouldRun = task.shouldRun() && !wasDegraded(snapshot, task.serviceId());

@@ -21,7 +21,6 @@ import io.skep.swarm.service.supply.DisplacedImages;
 import io.skep.swarm.service.task.GracePeriods;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -90,7 +89,7 @@ public record DrainNode(Address address) implements ClusterStep, Step.Interrupti
         if (entry.isEmpty() || entry.get().isDown()) {
             return List.of();
         }
-        return SwarmTask.matching(manager, Map.of("node", List.of(id))).stream()
+        return SwarmTask.onNode(manager, id).stream()
                 .filter(task -> !task.hasEnded() && !Set.of("new", "pending").contains(task.state()))
                 .toList();
     }

@@ -17,7 +17,6 @@ import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.PreDrainSnapshot;
 import io.skep.swarm.node.model.ReplicaStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -66,7 +65,7 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
                         WORKLOAD_DISRUPTED,
                         "service " + service.describe() + " even before " + address.label() + " is drained"));
         List<SwarmTask> tasks =
-                Managers.execute(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(id))));
+                Managers.execute(context, manager -> SwarmTask.onNode(manager, id));
         return PreDrainSnapshot.of(
                         id,
                         availability,

@@ -63,7 +63,7 @@ public record LeaveSwarm(
         Optional<String> storedId = NodeDocument.storedId(context, address);
         boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
         boolean mayBeSameNode =
-                before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context, storedId.get());
+                before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context);
         if (idDiffers && !mayBeSameNode) {
             context.progress(address.label() + " is now a different node, so it is left unchanged");
             return Entries.NONE;
@@ -83,18 +83,16 @@ public record LeaveSwarm(
         if (membership.isManager() && !demoted) {
             checkLastManagerMayLeave(context, engine, storedId.get());
         }
-        removeFences(context, storedId.get());
+        removeFences(context);
         boolean force = membership.isManager() || !membership.isActive();
         SwarmExit.leave(context, engine, storedId.get(), force);
         return Entries.NONE;
     }
 
-    private void removeFences(ApplyContext context, String id) throws RemoteException, InterruptedException {
-        if (!Managers.hasNoSwarm(context)) {
-            Optional<NodeView> node = Managers.execute(context, manager -> manager.findNode(id));
-            if (node.isPresent()) {
-                GossipFence.removeAll(context, host(), node.get());
-            }
+    private void removeFences(ApplyContext context) throws RemoteException, InterruptedException {
+        Optional<NodeView> node = NodeDocument.findEntry(context, address);
+        if (node.isPresent()) {
+            GossipFence.removeAll(context, host(), node.get());
         }
     }
 
@@ -102,12 +100,10 @@ public record LeaveSwarm(
      * Returns whether the managers have lost contact with the node, in which case a host that cannot report its node ID
      * may be that node.
      */
-    private static boolean isOutOfContact(ApplyContext context, String id)
-            throws RemoteException, InterruptedException {
-        return Managers.hasNoSwarm(context)
-                || Managers.execute(context, manager -> manager.findNode(id))
-                        .filter(NodeView::isReady)
-                        .isEmpty();
+    private boolean isOutOfContact(ApplyContext context) throws RemoteException, InterruptedException {
+        return NodeDocument.findEntry(context, address)
+                .filter(NodeView::isReady)
+                .isEmpty();
     }
 
     /**

@@ -34,7 +34,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
      * if they match.
      */
     public static Optional<String> detect(NodeView entry, Membership membership) {
-        String advertised = host(entry.raftAddress());
+        String advertised = entry.raftIp();
         boolean comparable = !advertised.isEmpty()
                 && membership.isActive()
                 && !membership.address().isEmpty();
@@ -46,7 +46,7 @@ public record StaleAddress(Address node, String advertised, String port, String 
         List<StaleAddress> found = new ArrayList<>();
         for (NodeView entry : Managers.execute(context, EngineApi::managerNodes)) {
             Optional<Address> node = NodeOutputs.answeringNodeWithId(context, entry.id());
-            if (node.isPresent() && !host(entry.raftAddress()).equals(entry.address())) {
+            if (node.isPresent() && !entry.raftIp().equals(entry.address())) {
                 Membership membership = Membership.of(HostEngines.reader(context, node.get()));
                 detect(entry, membership)
                         .ifPresent(advertised -> found.add(new StaleAddress(
@@ -54,11 +54,6 @@ public record StaleAddress(Address node, String advertised, String port, String 
             }
         }
         return found;
-    }
-
-    private static String host(String address) {
-        String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
     private static String port(String address) {

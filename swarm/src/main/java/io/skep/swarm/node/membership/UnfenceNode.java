@@ -13,7 +13,6 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeDocument;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Undoes {@link FenceNode} for a host that has returned, once its node has stopped the tasks that the swarm has replaced. Also removes the
@@ -45,7 +44,7 @@ public record UnfenceNode(Address address) implements ClusterStep, Step.Harmless
 
     private static List<SwarmTask> oldTasks(ApplyContext context, String nodeId)
             throws RemoteException, InterruptedException {
-        return Managers.executeOnce(context, manager -> SwarmTask.matching(manager, Map.of("node", List.of(nodeId))))
+        return Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, nodeId))
                 .stream()
                 .filter(task -> task.isRunning() && !task.shouldRun())
                 .toList();

@@ -199,13 +199,7 @@ public final class ImagePlacement {
     }
 
     private NodeView document(Address node) {
-        return documents.computeIfAbsent(
-                node, _ -> NodeAttributes.declared(spec(node.host()), spec(node.engine()), spec(node)));
-    }
-
-    private Entries spec(Address address) {
-        Resource resource = resources.get(address);
-        return resource == null ? Entries.NONE : resource.spec();
+        return documents.computeIfAbsent(node, _ -> NodeAttributes.declared(resources, node));
     }
 
     private List<Resource> ofKind(String kind) {

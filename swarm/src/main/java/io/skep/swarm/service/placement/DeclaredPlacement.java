@@ -14,12 +14,9 @@ public final class DeclaredPlacement {
     private final Map<Constraint, Boolean> decidable = new HashMap<>();
 
     public DeclaredPlacement(Map<Address, Resource> resources) {
-        resources.forEach((address, node) -> {
+        resources.keySet().forEach(address -> {
             if (address.is(Kinds.NODE)) {
-                nodesByHost.put(
-                        address.host(),
-                        NodeAttributes.declared(
-                                spec(resources, address.host()), spec(resources, address.engine()), node.spec()));
+                nodesByHost.put(address.host(), NodeAttributes.declared(resources, address));
             }
         });
     }
@@ -35,10 +32,5 @@ public final class DeclaredPlacement {
     private boolean isDecidable(Constraint constraint) {
         return decidable.computeIfAbsent(
                 constraint, _ -> nodesByHost.values().stream().anyMatch(constraint::mustMatch));
-    }
-
-    private static Entries spec(Map<Address, Resource> resources, Address address) {
-        Resource resource = resources.get(address);
-        return resource == null ? Entries.NONE : resource.spec();
     }
 }

@@ -1,6 +1,8 @@
 package io.skep.swarm.service.placement;
 
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
 import io.skep.plans.schema.MaybeKnown;
 import io.skep.plans.schema.PartlyKnown;
 import io.skep.plans.schema.SpecReader;
@@ -72,5 +74,15 @@ public final class NodeAttributes {
         putLabels(document.withObject("/Description/Engine"), engine, List.of());
         putSpec(document, node, List.of());
         return new NodeView(document);
+    }
+
+    /** Does the same for a node of a topology. */
+    public static NodeView declared(Map<Address, Resource> resources, Address node) {
+        return declared(spec(resources, node.host()), spec(resources, node.engine()), spec(resources, node));
+    }
+
+    private static Entries spec(Map<Address, Resource> resources, Address address) {
+        Resource resource = resources.get(address);
+        return resource == null ? Entries.NONE : resource.spec();
     }
 }

@@ -17,7 +17,6 @@ import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -77,7 +76,7 @@ public final class DisplacedImages {
         if (manager.findNode(nodeId).filter(NodeView::isReady).isEmpty()) {
             return List.of();
         }
-        Set<String> ids = SwarmTask.matching(manager, Map.of("node", List.of(nodeId))).stream()
+        Set<String> ids = SwarmTask.onNode(manager, nodeId).stream()
                 .filter(task -> task.shouldRun() && task.state().equals("running"))
                 .map(SwarmTask::serviceId)
                 .collect(Collectors.toSet());

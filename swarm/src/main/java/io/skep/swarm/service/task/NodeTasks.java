@@ -50,7 +50,7 @@ final class NodeTasks {
             throws RemoteException, InterruptedException {
         return manager.findNode(nodeId).filter(entry -> !entry.isDown()).isEmpty()
                 ? Optional.empty()
-                : Optional.of(SwarmTask.matching(manager, Map.of("node", List.of(nodeId))));
+                : Optional.of(SwarmTask.onNode(manager, nodeId));
     }
 
     List<LiveTask> read() throws RemoteException, InterruptedException {
