@@ -7,6 +7,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 
 /**
  * Gives the parts of a stack that the state stands in for. Their values are those of the stored resources. The Compose files
@@ -89,8 +89,6 @@ record HeldStack(EvaluatedBlock block, List<Resource> stored) {
 
     /** The state has only the digest of a secret, which no other block can use. */
     private static Resource withoutSecrets(Resource resource) {
-        TreeMap<String, Value> fields = new TreeMap<>(resource.spec().entries());
-        fields.values().removeIf(OpaqueValues::containsSecret);
-        return resource.withSpec(new Entries(fields));
+        return resource.withSpec(Parts.withoutValues(resource.spec(), OpaqueValues::containsSecret));
     }
 }

@@ -9,6 +9,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -111,18 +112,10 @@ public final class ScaledServices implements PlannedImplication {
                 || List.of(ANY, Value.NOTHING).contains(before.get(CONDITION));
         if (unset.contains(CONDITION)
                 && wasChosen
-                && without(before, unset).equals(without(after, unset))
+                && Parts.withoutKeys(before, unset::contains).equals(Parts.withoutKeys(after, unset::contains))
                 && desired.get("labels") instanceof Entries labels) {
             return spec.with(RESTART, stored.get(RESTART)).with("labels", labels.with(OneShot.CANDIDATE_LABEL, label));
         }
         return spec;
-    }
-
-    private static Entries without(Entries block, List<String> fields) {
-        Entries rest = block;
-        for (String field : fields) {
-            rest = rest.with(field, Value.NOTHING);
-        }
-        return rest;
     }
 }

@@ -107,7 +107,7 @@ public final class HostPorts {
                         .anyMatch(mount -> group.volumes().contains(mount.source()));
     }
 
-    private static String constraintOn(String label) {
+    static String constraintOn(String label) {
         return "node.labels." + label + "==true";
     }
 

@@ -391,7 +391,7 @@ final class MountEquivalents {
         constrain(
                 mount,
                 "It runs on the host that has its bind mounts.",
-                "node.labels." + DataGroup.filesLabel(project.name()) + "==true");
+                HostPorts.constraintOn(DataGroup.filesLabel(project.name())));
     }
 
     private void constrain(ComposeMount mount, String reason, String constraint) {

@@ -7,6 +7,7 @@ import io.skep.plans.text.Wording;
 import io.skep.swarm.stack.compose.PortRange;
 import io.skep.swarm.stack.compose.yaml.YamlNode;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.convert.PortsConverter;
 import io.skep.swarm.warning.StackWarnings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Decides which of a Compose project's ports stay published. Not thread-safe. A port is withdrawn in four cases:
@@ -27,7 +27,6 @@ import java.util.regex.Pattern;
  * </ul>
  */
 final class PortEquivalents {
-    private static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
 
     /** The values of {@code network_mode} with which an engine ignores {@code ports}. */
     private static final Set<String> DISCARD_PORTS = Set.of("host", "none");
@@ -153,7 +152,7 @@ final class PortEquivalents {
         if (isProxied(service, port)) {
             return Optional.of("the proxy serves it.");
         }
-        if (!ALL_ADDRESSES.matcher(address).matches()) {
+        if (!PortsConverter.ALL_ADDRESSES.matcher(address).matches()) {
             return Optional.of("a swarm cannot limit it to " + address + ".");
         }
         return port.published().first() == 0

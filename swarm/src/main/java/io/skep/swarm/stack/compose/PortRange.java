@@ -29,6 +29,10 @@ public record PortRange(String address, Span published, Span target, String prot
         public int at(int index) {
             return Math.min(first + index, last);
         }
+
+        public boolean contains(long port) {
+            return first <= port && port <= last;
+        }
     }
 
     /** Returns the entry, or empty if it is malformed or has a port above 65535. */

@@ -24,7 +24,7 @@ public final class PortsConverter {
 
     private static final int MAX_PORTS = 100_000;
     private static final String HOST_BINDING = "com.docker.network.bridge.host_binding_ipv4";
-    private static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
+    public static final Pattern ALL_ADDRESSES = Pattern.compile("|0\\.0\\.0\\.0|\\[?[0:]+]?");
 
     /**
      * One port; {@code published} is 0 if the swarm chooses it.

@@ -38,8 +38,8 @@ public record PrivatePort(PortRange range) implements Trigger {
     private Set<String> publishedBy(Entries spec) {
         return ServiceSpec.of(spec).ports().stream()
                 .filter(port -> port.protocol().is(range.protocol())
-                        && contains(range.published(), port.published().known().orElse(0L))
-                        && contains(range.target(), port.target().known().orElse(0L)))
+                        && range.published().contains(port.published().known().orElse(0L))
+                        && range.target().contains(port.target().known().orElse(0L)))
                 .map(PrivatePort::describe)
                 .collect(Collectors.toSet());
     }
@@ -48,9 +48,5 @@ public record PrivatePort(PortRange range) implements Trigger {
         long published = port.published().known().orElse(0L);
         long target = port.target().known().orElse(0L);
         return published + ":" + target + (port.isHostMode() ? " host" : "");
-    }
-
-    private static boolean contains(PortRange.Span span, long port) {
-        return span.first() <= port && port <= span.last();
     }
 }

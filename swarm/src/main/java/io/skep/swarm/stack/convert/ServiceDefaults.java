@@ -1,5 +1,6 @@
 package io.skep.swarm.stack.convert;
 
+import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -9,7 +10,6 @@ import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.stack.compose.yaml.YamlNode.Mapping;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Gives a service the defaults of its {@code stack} block. What the Compose file sets wins.
@@ -57,12 +57,9 @@ record ServiceDefaults(StackSpec stack, Mapping definition) {
      */
     private Entries setInFile(Entries body) {
         Mapping config = definition.mapping("deploy").mapping("update_config");
-        TreeMap<String, Value> fields = new TreeMap<>();
-        if (body.get("update") instanceof Entries converted) {
-            fields.putAll(converted.entries());
-        }
-        fields.keySet().removeIf(field -> config.text(field).isEmpty());
-        return new Entries(fields);
+        return body.get("update") instanceof Entries converted
+                ? Parts.withoutKeys(converted, field -> config.text(field).isEmpty())
+                : Entries.NONE;
     }
 
     /**

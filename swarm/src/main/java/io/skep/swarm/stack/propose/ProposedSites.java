@@ -57,7 +57,7 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
         int number = request.port().orElseGet(targets::getFirst);
         for (PortRange port : ports) {
             if (port.published().first() == number
-                    && ports.stream().noneMatch(other -> contains(other.target(), number))) {
+                    && ports.stream().noneMatch(other -> other.target().contains(number))) {
                 throw new UserError("The file publishes " + request.service() + " on " + number
                         + ", but the proxy connects to the container's own port. Write " + flag
                         + port.target().first());
@@ -78,7 +78,7 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
     void requireFreeForProxy(PublicPort port) {
         if (!sites.isEmpty()
                 && port.range().protocol().equals("tcp")
-                && PROXY_PORTS.stream().anyMatch(number -> contains(port.range().published(), number))) {
+                && PROXY_PORTS.stream().anyMatch(number -> port.range().published().contains(number))) {
             throw new UserError(
                     "The service " + port.service() + " publishes port " + port.text()
                             + ", but the proxy for -site needs 80 and 443. If " + port.service()
@@ -105,9 +105,5 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
                     });
         }
         return notes;
-    }
-
-    private static boolean contains(PortRange.Span span, int port) {
-        return span.first() <= port && port <= span.last();
     }
 }
