@@ -212,10 +212,8 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
      * or if an old copy on a host is brought back.
      */
     private static boolean mayInheritSnapshots(PlanContext context, Address volume) {
-        return context.change(volume) instanceof Change.Create
-                && LocalVolumeSpec.before(context, volume).isEmpty()
+        return EarlierData.isNew(context, volume)
                 && context.spec(volume.as(Kinds.BACKUP)).isPresent()
-                && !context.isReplacementRequested(volume)
                 && EarlierData.returningCopy(context, volume).isEmpty();
     }
 

@@ -18,6 +18,7 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ErrorText;
+import io.skep.swarm.impact.HostSurvey;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
 import io.skep.swarm.volume.copy.VolumeCopy;
@@ -88,10 +89,7 @@ public record VolumeSurvey(
     }
 
     private void measure(ReadContext context, String name, int parallelism) throws InterruptedException {
-        List<Address> running = context.outputs(Kinds.ENGINE).keySet().stream()
-                .filter(engine -> context.observed(engine) instanceof Observed.Present)
-                .map(Address::host)
-                .toList();
+        List<Address> running = HostSurvey.withEngines(context, List.of());
         SortedMap<Address, VolumeCopy.Answer> answers = new TreeMap<>();
         FanOut.map(running, parallelism, host -> measure(context, host, name)).forEach(found -> answers.putAll(found));
         hosts.put(name, answers);

@@ -12,10 +12,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.service.database.WriteAheadLogs;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.spec.ServiceSpec;
+import io.skep.swarm.service.writer.SecondWriters;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,7 +95,7 @@ public final class VolumeWriters implements PlanCheck {
                         || !mountedBefore.contains(specOf(context, backup).volume()));
         Diagnostic hazard = VolumeWarnings.SEPARATE_BACKUPS
                 .about(
-                        withVolumes(context, address, service),
+                        SecondWriters.withVolumes(context, address, written),
                         context.describe(address) + " writes to the volumes of " + Wording.list(backups, 5)
                                 + ". Their snapshots are taken at different moments, so files that belong together may not match after a restore.")
                 .withHint("Keep a database and its write-ahead log in one volume, or back up a dump.");
@@ -104,13 +104,5 @@ public final class VolumeWriters implements PlanCheck {
 
     private static BackupSpec specOf(PlanContext context, Address backup) {
         return BackupSpec.of(context.spec(backup).orElse(Entries.NONE));
-    }
-
-    /** Returns a service and the declared volumes that it writes to. */
-    private static List<Address> withVolumes(PlanContext context, Address address, ServiceSpec service) {
-        Stream<Address> volumes = LocalVolumeSpec.desired(context).entrySet().stream()
-                .filter(volume -> written(service).contains(volume.getValue().name()))
-                .map(Map.Entry::getKey);
-        return Stream.concat(Stream.of(address), volumes).toList();
     }
 }

@@ -72,12 +72,7 @@ public record LocalVolumes(List<String> names) {
                 .filter(mount -> !mount.readOnly().is(true) && !(mount.rawSource() instanceof Value.Nothing))
                 .filter(mount -> !mount.volume().driver().isUnknown())
                 .filter(mount -> !disposable.contains(mount.source().known().orElse(SENSITIVE)))
-                .filter(mount -> isLocal(new TaskTemplate.Mount(
-                        mount.type(),
-                        mount.source().known().orElse(SENSITIVE),
-                        /* readOnly= */ false,
-                        mount.volume().driver().known().orElse(""),
-                        mount.volume().options().known().getOrDefault("type", ""))))
+                .filter(mount -> isLocal(mount, mount.source().known().orElse(SENSITIVE)))
                 .toList();
     }
 
@@ -129,13 +124,7 @@ public record LocalVolumes(List<String> names) {
         List<String> names = new ArrayList<>();
         service.mounts().forEach(mount -> {
             String source = mount.source().known().orElse(mount.rawSource() instanceof Value.Masked ? SENSITIVE : "");
-            boolean local = isLocal(new TaskTemplate.Mount(
-                    mount.type(),
-                    source,
-                    mount.readOnly().is(true),
-                    mount.volume().driver().known().orElse(""),
-                    mount.volume().options().known().getOrDefault("type", "")));
-            if (local && sourceFilter.test(source)) {
+            if (isLocal(mount, source) && sourceFilter.test(source)) {
                 names.add(sensitive ? SENSITIVE : source);
             }
         });
@@ -163,6 +152,15 @@ public record LocalVolumes(List<String> names) {
                                         && SYSTEM_PATH.matcher(mount.source()).matches());
                     default -> false;
                 };
+    }
+
+    private static boolean isLocal(ServiceSpec.Mount mount, String source) {
+        return isLocal(new TaskTemplate.Mount(
+                mount.type(),
+                source,
+                mount.readOnly().is(true),
+                mount.volume().driver().known().orElse(""),
+                mount.volume().options().known().getOrDefault("type", "")));
     }
 
     /** Returns whether a volume with this driver, and this option {@code type}, has its data on the node. */

@@ -130,7 +130,7 @@ public final class SecondWriters implements PlanCheck {
     }
 
     /** Returns a service and the volume resources among its data, since the block of either can accept a warning. */
-    private static List<Address> withVolumes(PlanContext context, Address service, List<String> data) {
+    public static List<Address> withVolumes(PlanContext context, Address service, List<String> data) {
         Stream<Address> volumes = LocalVolumeSpec.desired(context).entrySet().stream()
                 .filter(volume -> data.contains(volume.getValue().name()))
                 .map(Map.Entry::getKey);

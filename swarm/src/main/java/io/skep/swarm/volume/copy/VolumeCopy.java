@@ -1,5 +1,7 @@
 package io.skep.swarm.volume.copy;
 
+import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
+
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.effect.Effect;
@@ -11,6 +13,7 @@ import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schedule.BackupSpec;
+import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +56,11 @@ public record VolumeCopy(Address host, String root, String name) {
 
         public List<String> all(String key) {
             return values.getOrDefault(key, List.of());
+        }
+
+        /** Returns each line under a key as its words, which spaces or commas separate. */
+        public Stream<List<String>> wordsOf(String key) {
+            return all(key).stream().map(line -> List.of(line.strip().split("[ ,]", -1)));
         }
 
         public boolean has(String key) {
@@ -132,10 +140,20 @@ public record VolumeCopy(Address host, String root, String name) {
         return Answer.of(query(context, measure ? "copies" : "inventory").lines());
     }
 
-    /** Reads which of these volumes and paths have files, and which other volumes a new service may be meant to have. */
-    public Answer readSources(ReadContext context, List<String> sources) throws RemoteException, InterruptedException {
-        return Answer.of(
-                query(context, "sources", sources.toArray(String[]::new)).lines());
+    /**
+     * Reads which of these volumes and paths have files on a host, and which other volumes a new service may be meant to have.
+     * A failure only warns.
+     */
+    public static Optional<Answer> readSources(ReadContext context, Address host, List<String> sources)
+            throws InterruptedException {
+        try {
+            String output = on(context, host, "all").query(context, "sources", sources.toArray(String[]::new));
+            return Optional.of(Answer.of(output.lines()));
+        } catch (RemoteException e) {
+            context.warnNow(
+                    CHECK_SKIPPED, host.label() + " was not searched for the services' data: " + ErrorText.of(e));
+            return Optional.empty();
+        }
     }
 
     private String query(ReadContext context, String action, String... arguments)

@@ -1,18 +1,14 @@
 package io.skep.swarm.volume.successor;
 
-import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
-
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.impact.HostSurvey;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.volume.copy.VolumeCopy;
@@ -89,13 +85,9 @@ public record MountSurvey(SortedMap<Address, VolumeCopy.Answer> answers, boolean
 
     private static Map<Address, VolumeCopy.Answer> ask(ReadContext context, Address host, List<String> sources)
             throws InterruptedException {
-        try {
-            return Map.of(host, VolumeCopy.on(context, host, "all").readSources(context, sources));
-        } catch (RemoteException e) {
-            context.warnNow(
-                    CHECK_SKIPPED, host.label() + " was not searched for the services' data: " + ErrorText.of(e));
-            return Map.of();
-        }
+        return VolumeCopy.readSources(context, host, sources)
+                .map(answer -> Map.of(host, answer))
+                .orElse(Map.of());
     }
 
     /** Returns whether some host has files in a volume or a directory. */
@@ -119,20 +111,16 @@ public record MountSurvey(SortedMap<Address, VolumeCopy.Answer> answers, boolean
 
     List<Unused> unused() {
         List<Unused> found = new ArrayList<>();
-        answers.forEach((host, answer) -> words(answer, "unused")
+        answers.forEach((host, answer) -> answer.wordsOf("unused")
                 .forEach(words -> found.add(new Unused(host, words.getFirst(), words.subList(1, words.size())))));
         return found;
     }
 
     List<OfCompose> ofCompose() {
         List<OfCompose> found = new ArrayList<>();
-        answers.forEach((host, answer) -> words(answer, "compose")
+        answers.forEach((host, answer) -> answer.wordsOf("compose")
                 .forEach(words -> found.add(
                         new OfCompose(host, words.getFirst(), words.get(1), words.subList(2, words.size())))));
         return found;
-    }
-
-    private static Stream<List<String>> words(VolumeCopy.Answer answer, String key) {
-        return answer.all(key).stream().map(line -> List.of(line.strip().split("[ ,]", -1)));
     }
 }

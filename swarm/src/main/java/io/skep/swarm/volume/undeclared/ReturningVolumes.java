@@ -1,18 +1,13 @@
 package io.skep.swarm.volume.undeclared;
 
-import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
-
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.survey.PlannedImplication.Draft;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.HostSurvey;
 import io.skep.swarm.service.mount.KeptVolumes;
@@ -22,6 +17,7 @@ import io.skep.swarm.volume.copy.VolumeCopy;
 import io.skep.swarm.volume.copy.VolumeUse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -54,10 +50,10 @@ final class ReturningVolumes {
         List<List<String>> unused = FanOut.map(
                         HostSurvey.withEngines(draft.reads(), engines),
                         draft.parallelism(),
-                        host -> unusedOn(draft.reads(), host))
+                        host -> VolumeCopy.readSources(draft.reads(), host, List.of()))
                 .stream()
-                .flatMap(List::stream)
-                .map(line -> List.of(line.strip().split("[ ,]", -1)))
+                .flatMap(Optional::stream)
+                .flatMap(answer -> answer.wordsOf("unused"))
                 .filter(words -> !mounted.contains(words.getFirst()))
                 .toList();
         Map<Address, KeptVolumes> found = new TreeMap<>();
@@ -92,18 +88,6 @@ final class ReturningVolumes {
             }
         });
         return new KeptVolumes(byPath);
-    }
-
-    private static List<String> unusedOn(ReadContext context, Address host) throws InterruptedException {
-        try {
-            return VolumeCopy.on(context, host, "all")
-                    .readSources(context, List.of())
-                    .all("unused");
-        } catch (RemoteException e) {
-            context.warnNow(
-                    CHECK_SKIPPED, host.label() + " was not searched for the services' data: " + ErrorText.of(e));
-            return List.of();
-        }
     }
 
     private static Entries spec(PlanContext plan, Address service) {
