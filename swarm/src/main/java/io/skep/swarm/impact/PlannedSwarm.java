@@ -13,6 +13,7 @@ import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.impact.ServiceImpact.LongGracePeriod;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.service.ServiceUpdate;
 import io.skep.swarm.service.mount.KeptVolumes;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
@@ -54,9 +55,7 @@ public final class PlannedSwarm {
         this.nodes = PlannedNode.all(context);
         this.hasNewHosts = nodes.stream()
                 .anyMatch(node -> node.after().isPresent() && (node.before().isEmpty() || node.hostDestroyed()));
-        this.isNew = context.addresses(Kinds.SWARM).stream()
-                        .anyMatch(swarm -> context.change(swarm) instanceof Change.Create create && !create.resumed())
-                && nodes.stream().noneMatch(node -> context.isStored(node.address()));
+        this.isNew = Cluster.isNew(context);
     }
 
     PlanContext context() {

@@ -141,7 +141,7 @@ final class ServiceForecast {
                 before,
                 ServiceSpec.of(tasks().replacingSpec()),
                 hosts,
-                taskNodes.map(_ -> hosts.stream().filter(this::hasTask).toList()),
+                taskNodes.map(_ -> taskHolders()),
                 receivers(placementAfter),
                 evicting(),
                 isUnplaceable,
@@ -434,7 +434,7 @@ final class ServiceForecast {
      * constraining a service to the node that has its data would look like a risk to that data.
      */
     private List<PlannedNode> replacedOn(List<TaskStop> effects) {
-        List<PlannedNode> found = hosts.stream().filter(this::hasTask).toList();
+        List<PlannedNode> found = taskHolders();
         List<PlannedNode> foundOrPossible = found.isEmpty() ? hosts : found;
         List<PlannedNode> running = before.mode().isJob() ? holders : foundOrPossible;
         if (effects.contains(TaskStop.RESTART) || effects.contains(TaskStop.REPLACE)) {

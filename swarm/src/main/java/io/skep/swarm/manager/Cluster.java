@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -49,6 +50,13 @@ public final class Cluster {
         return context.observed(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
                 ? SwarmOutputs.of(outputs).initializedOn()
                 : Optional.empty();
+    }
+
+    /** Returns whether the plan initializes a swarm that nothing can have been added to. */
+    public static boolean isNew(PlanContext context) {
+        return context.addresses(Kinds.SWARM).stream()
+                        .anyMatch(swarm -> context.change(swarm) instanceof Change.Create create && !create.resumed())
+                && context.addresses(Kinds.NODE).stream().noneMatch(context::isStored);
     }
 
     /** Returns the host of the observed swarm's only manager, or the one on which it was initialized if it has several. */

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -202,9 +201,7 @@ public final class UnmanagedNetworkUsers implements PlanCheck {
                         resource.kind().startsWith("docker_") && !(context.change(resource) instanceof Change.NoOp))) {
             return new Users(List.of(), List.of());
         }
-        Set<String> managed = context.addresses(Kinds.SERVICE).stream()
-                .map(ObjectNames::dockerName)
-                .collect(Collectors.toSet());
+        Set<String> managed = ObjectNames.dockerNames(context.addresses(Kinds.SERVICE));
         return new Users(
                 users.services().stream()
                         .filter(name -> !managed.contains(name))

@@ -1,5 +1,7 @@
 package io.skep.swarm.node.outage;
 
+import static io.skep.swarm.node.outage.UnbearableOutages.names;
+
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.effect.DrainPurpose;
 import io.skep.plans.effect.Effect;
@@ -16,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -82,9 +83,7 @@ final class UnbearableDrains {
     }
 
     private List<String> shortfalls(List<Address> nodes, boolean lasting) {
-        Set<String> managed = context.addresses(Kinds.SERVICE).stream()
-                .map(ObjectNames::dockerName)
-                .collect(Collectors.toSet());
+        Set<String> managed = ObjectNames.dockerNames(context.addresses(Kinds.SERVICE));
         return DisplacedService.shortfalls(
                 survey.orElseThrow(),
                 service -> managed.contains(service.name()),
@@ -122,9 +121,5 @@ final class UnbearableDrains {
                                 "The swarm cannot spare " + names(nodes),
                                 "Nothing was changed: " + String.join("; ", reasons) + ".")
                         .withHint(hint));
-    }
-
-    private static String names(List<Address> nodes) {
-        return nodes.stream().map(Address::label).collect(Collectors.joining(", "));
     }
 }

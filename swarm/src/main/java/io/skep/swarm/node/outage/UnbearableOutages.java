@@ -197,7 +197,7 @@ final class UnbearableOutages {
         return "the quorum needs " + node.label() + " while there is no answer from " + names(silentManagers(quorum));
     }
 
-    private static String names(List<Address> nodes) {
+    static String names(List<Address> nodes) {
         return nodes.stream().map(Address::label).collect(Collectors.joining(", "));
     }
 }

@@ -99,7 +99,7 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
         Releases releases = services.isEmpty()
                 ? Releases.NONE
                 : Managers.execute(context, manager -> Releases.read(context, manager));
-        Set<String> names = addresses().stream().map(ObjectNames::dockerName).collect(Collectors.toSet());
+        Set<String> names = ObjectNames.dockerNames(addresses());
         Set<String> needed = releases.all()
                 .filter(service -> names.contains(service.name()))
                 .map(SwarmService::image)

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -114,9 +113,7 @@ public record ReleaseKeeper(Map<Address, Leaving> releases) {
     /** Keeps what a stack runs now as the release with this number. */
     static void keep(ReleaseSubject subject, long number, EngineApi manager, EngineReader seen, ApplyContext context)
             throws RemoteException, InterruptedException {
-        Set<String> managed = context.outputs(Kinds.SERVICE).keySet().stream()
-                .map(ObjectNames::dockerName)
-                .collect(Collectors.toSet());
+        Set<String> managed = ObjectNames.dockerNames(context.outputs(Kinds.SERVICE).keySet());
         List<SwarmService> services = new ArrayList<>();
         for (SwarmService service : running(subject, seen)) {
             if (managed.contains(service.name()) && !runsOnce(manager, service)) {

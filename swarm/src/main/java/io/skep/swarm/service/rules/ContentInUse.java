@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,9 +55,7 @@ public final class ContentInUse implements PlanCheck {
         if (context.addresses(Kinds.NODE).stream().allMatch(node -> context.change(node) instanceof Change.Delete)) {
             return List.of();
         }
-        Set<String> managed = context.addresses(Kinds.SERVICE).stream()
-                .map(ObjectNames::dockerName)
-                .collect(Collectors.toSet());
+        Set<String> managed = ObjectNames.dockerNames(context.addresses(Kinds.SERVICE));
         return context.survey(SwarmSnapshot.class).stream()
                 .flatMap(survey -> survey.services().stream())
                 .filter(service -> !managed.contains(service.name()) && !OneOff.is(service))

@@ -18,6 +18,7 @@ import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.ObjectNames;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.network.SwarmNetwork;
@@ -116,7 +117,7 @@ public final class UndeclaredObjects implements PlanCheck {
 
     @Override
     public List<Diagnostic> check(PlanContext context) {
-        boolean isSwarmNew = isSwarmNew(context);
+        boolean isSwarmNew = Cluster.isNew(context);
         Set<Address> missing =
                 context.survey(Missing.class).map(Missing::objects).orElse(Set.of());
         if (!isSwarmNew && missing.isEmpty()) {
@@ -142,12 +143,6 @@ public final class UndeclaredObjects implements PlanCheck {
                 .toList();
     }
 
-    private static boolean isSwarmNew(PlanContext context) {
-        return context.addresses(Kinds.SWARM).stream()
-                        .anyMatch(swarm -> context.change(swarm) instanceof Change.Create create && !create.resumed())
-                && context.addresses(Kinds.NODE).stream().noneMatch(context::isStored);
-    }
-
     private static Diagnostic hazard(PlanContext context, Address service, Address object) {
         String name = ObjectNames.dockerName(object);
         String block = object.kind() + " " + HclLiterals.string(name);
@@ -160,7 +155,7 @@ public final class UndeclaredObjects implements PlanCheck {
                         service,
                         context.describe(service) + " uses the " + object.kind() + " \"" + name
                                 + "\", which the topology does not declare and "
-                                + (isSwarmNew(context) ? "a new" : "the") + " swarm does not have.")
+                                + (Cluster.isNew(context) ? "a new" : "the") + " swarm does not have.")
                 .withHint(NameSuggester.hint(name, namesOf(context, object.kind()))
                         .orElse(declare))
                 .with(NEW_USE);
