@@ -41,32 +41,20 @@ final class NetworkRemover {
 
     private NetworkRemover() {}
 
-    /** Removes the networks of a resource whose IDs match the predicate. */
-    static Entries remove(ApplyContext context, Address address, Predicate<String> shouldRemove)
-            throws RemoteException, InterruptedException {
-        return remove(context, address, shouldRemove, TIMEOUT);
-    }
-
     /**
-     * Removes the matching networks after all managed services have been detached, allowing time for their tasks to be
-     * replaced.
+     * Removes the networks of a resource whose IDs match the predicate.
+     *
+     * @param detached whether all managed services have just been detached, which allows time for their tasks to be replaced
      */
-    static Entries removeAfterDetach(ApplyContext context, Address address, Predicate<String> shouldRemove)
-            throws RemoteException, InterruptedException {
-        return remove(context, address, shouldRemove, ROLLING_UPDATE_TIMEOUT);
-    }
-
-    private static Entries remove(
-            ApplyContext context, Address address, Predicate<String> shouldRemove, Duration timeout)
+    static Entries remove(ApplyContext context, Address address, Predicate<String> shouldRemove, boolean detached)
             throws RemoteException, InterruptedException {
         if (Managers.hasNoSwarm(context)) {
             return Entries.NONE;
         }
         String name = ObjectNames.dockerName(address);
         List<String> removed = new ArrayList<>();
-        boolean detached = timeout.equals(ROLLING_UPDATE_TIMEOUT);
         context.retry(
-                timeout,
+                detached ? ROLLING_UPDATE_TIMEOUT : TIMEOUT,
                 "Network " + name + " could not be removed",
                 () -> Managers.executeOnce(context, manager -> {
                     List<String> ids = Networks.findAll(manager, context, address).stream()

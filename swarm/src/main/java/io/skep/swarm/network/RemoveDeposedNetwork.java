@@ -21,7 +21,8 @@ public record RemoveDeposedNetwork(Address address) implements ObjectStep, Step.
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         Optional<String> currentId = ObjectOutputs.storedId(context, address);
         return currentId.isPresent()
-                ? NetworkRemover.removeAfterDetach(context, address, id -> !id.equals(currentId.get()))
-                : NetworkRemover.remove(context, address, ObjectOutputs.deposedIds(context, address)::contains);
+                ? NetworkRemover.remove(context, address, id -> !id.equals(currentId.get()), /* detached= */ true)
+                : NetworkRemover.remove(
+                        context, address, ObjectOutputs.deposedIds(context, address)::contains, /* detached= */ false);
     }
 }

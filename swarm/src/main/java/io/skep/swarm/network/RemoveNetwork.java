@@ -23,6 +23,6 @@ public record RemoveNetwork(Address address) implements ObjectStep, Step.Removal
     @Override
     public Entries run(ApplyContext context) throws RemoteException, InterruptedException {
         List<String> deposedIds = ObjectOutputs.deposedIds(context, address);
-        return NetworkRemover.remove(context, address, id -> !deposedIds.contains(id));
+        return NetworkRemover.remove(context, address, id -> !deposedIds.contains(id), /* detached= */ false);
     }
 }
