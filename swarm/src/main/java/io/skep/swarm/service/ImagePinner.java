@@ -129,12 +129,14 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
                 Optional<ImageName> earlier =
                         !isMissing && replacesImage(observed, image) ? earlierImage(manager, image) : Optional.empty();
                 if (earlier.isPresent()) {
-                    diagnostics.add(login.explaining(earlierDigestWarning(image, refusal)));
+                    String outcome = "The service returns to the digest that it last had for that tag.";
+                    diagnostics.add(login.explaining(unresolvedWarning(image, refusal, outcome)));
                     yield new PinnedSpec(pinTo(earlier.get()).overrides(), diagnostics);
                 }
                 Optional<Diagnostic> error =
                         isMissing && replacesImage(observed, image) ? notFound(manager, image) : Optional.empty();
-                diagnostics.add(login.explaining(error.orElseGet(() -> unresolvedWarning(image, refusal))));
+                String outcome = "Tasks start only on nodes that already have the image.";
+                diagnostics.add(login.explaining(error.orElseGet(() -> unresolvedWarning(image, refusal, outcome))));
                 yield new PinnedSpec(Entries.NONE, diagnostics);
             }
             case Registry.LookupResult.Resolved resolved -> {
@@ -205,16 +207,6 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
             // The plan then warns that the image has no digest.
             return Optional.empty();
         }
-    }
-
-    private Diagnostic earlierDigestWarning(ImageName image, Registry.LookupResult.Unresolved refusal) {
-        return ServiceWarnings.IMAGE_NOT_RESOLVED
-                .about(
-                        desired.address(),
-                        describeResource() + ": image " + image.text() + " could not be resolved to a digest: "
-                                + refusal.reason()
-                                + ". The service returns to the digest that it last had for that tag.")
-                .withHint(refusal.failure().cure());
     }
 
     /** Returns whether the service exists and runs another image than this one, apart from the digest. */
@@ -292,12 +284,12 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         }
     }
 
-    private Diagnostic unresolvedWarning(ImageName image, Registry.LookupResult.Unresolved refusal) {
+    private Diagnostic unresolvedWarning(ImageName image, Registry.LookupResult.Unresolved refusal, String outcome) {
         return ServiceWarnings.IMAGE_NOT_RESOLVED
                 .about(
                         desired.address(),
                         describeResource() + ": image " + image.text() + " could not be resolved to a digest: "
-                                + refusal.reason() + ". Tasks start only on nodes that already have the image.")
+                                + refusal.reason() + ". " + outcome)
                 .withHint(refusal.failure().cure());
     }
 
