@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Describes a host's operating system. A value that could not be determined is an empty string, never a guess.
+ * Describes a host's operating system and hardware. A value that could not be determined is an empty string or 0, never
+ * a guess.
  *
  * @param system {@code ID} from os-release(5), such as {@code debian}, {@code rocky} or {@code opensuse-leap}
  * @param version {@code VERSION_ID} from os-release(5), such as {@code 12} or {@code 24.04}
@@ -17,8 +18,11 @@ import java.util.TreeMap;
  * @param architecture the kernel's machine name, such as {@code x86_64} or {@code aarch64}
  * @param init the init system: {@code systemd}, {@code openrc}, {@code sysvinit}, or else the name of process 1. It is
  *     detected by its directory in {@code /run}; for systemd, see sd_booted(3)
+ * @param cgroups the cgroup version of process 1, either 1 or 2
  * @param packageManager the package manager: the first of {@code apt-get dnf yum zypper apk pacman} that is installed
  * @param kernel the kernel release
+ * @param memory the total memory in bytes
+ * @param cpus the number of usable CPUs
  * @param ipVs whether IPVS load balancing (ip_vs) is in the kernel or available as a module
  * @param cloudInit whether cloud-init is installed, and so may still be running
  */
@@ -28,8 +32,11 @@ public record HostFacts(
         String codename,
         String architecture,
         String init,
+        int cgroups,
         String packageManager,
         String kernel,
+        long memory,
+        int cpus,
         boolean ipVs,
         boolean cloudInit) {
     private static final String SCRIPT = """
@@ -43,9 +50,12 @@ public record HostFacts(
             if [ -d /run/systemd/system ]; then init=systemd; elif [ -d /run/openrc ]; then init=openrc
             elif [ "$init" = init ]; then init=sysvinit; fi
             echo "init=$init"
+            if grep -qv '^0::' /proc/1/cgroup; then echo cgroups=1; else echo cgroups=2; fi
             for tool in apt-get dnf yum zypper apk pacman; do
               if command -v "$tool" > /dev/null; then echo "packages=$tool"; break; fi
             done
+            echo "memory=$(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
+            echo "cpus=$(nproc)"
             if [ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs 2> /dev/null ||
               grep -qs '/ip_vs[.]ko' "/lib/modules/$(uname -r)/modules.dep"; then echo ip_vs=yes; fi
             if command -v cloud-init > /dev/null; then echo cloud_init=yes; fi
@@ -119,9 +129,16 @@ public record HostFacts(
                 facts.getOrDefault("codename", ""),
                 facts.getOrDefault("architecture", ""),
                 facts.getOrDefault("init", ""),
+                (int) parseNumber(facts.getOrDefault("cgroups", "")),
                 facts.getOrDefault("packages", ""),
                 facts.getOrDefault("kernel", ""),
+                parseNumber(facts.getOrDefault("memory", "")) * 1024,
+                (int) parseNumber(facts.getOrDefault("cpus", "")),
                 facts.containsKey("ip_vs"),
                 facts.containsKey("cloud_init"));
+    }
+
+    private static long parseNumber(String text) {
+        return text.matches("\\d{1,15}") ? Long.parseLong(text) : 0;
     }
 }

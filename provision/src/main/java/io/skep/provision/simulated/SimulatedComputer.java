@@ -68,7 +68,10 @@ public final class SimulatedComputer {
                 architecture=x86_64
                 kernel=6.1.0
                 init=systemd
+                cgroups=2
                 packages=apt-get
+                memory=4194304
+                cpus=2
                 ip_vs=yes
                 """.formatted(system[0], system[1]);
     }

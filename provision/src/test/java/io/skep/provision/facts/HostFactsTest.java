@@ -18,7 +18,10 @@ class HostFactsTest {
             architecture=x86_64
             kernel=6.1.0-18-amd64
             init=systemd
+            cgroups=2
             packages=apt-get
+            memory=2030404
+            cpus=2
             ip_vs=yes
             cloud_init=yes
             """;
@@ -36,8 +39,11 @@ class HostFactsTest {
                         "bookworm",
                         "x86_64",
                         "systemd",
+                        2,
                         "apt-get",
                         "6.1.0-18-amd64",
+                        2_079_133_696L,
+                        2,
                         true,
                         true));
         assertThat(facts.displayName()).isEqualTo("debian 12");
@@ -84,9 +90,9 @@ class HostFactsTest {
 
     @Test
     void leaves_unreported_facts_empty() {
-        HostFacts facts = HostFacts.parse("system=\nversion=\nnoise\n=odd\n");
+        HostFacts facts = HostFacts.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
 
-        assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", "", "", false, false));
+        assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", 1, "", "", 0, 0, false, false));
         assertThat(facts.displayName()).isEqualTo("an unknown system");
         assertThat(facts.usesSystemd()).isFalse();
     }
@@ -98,6 +104,7 @@ class HostFactsTest {
                 .contains(
                         ". /etc/os-release",
                         "/proc/1/comm",
+                        "/proc/1/cgroup",
                         "for tool in apt-get dnf yum zypper apk pacman",
                         "[ -e /proc/net/ip_vs ] || [ -d /sys/module/ip_vs ] || modprobe -n -q ip_vs",
                         "/lib/modules/$(uname -r)/modules.dep",

@@ -42,7 +42,7 @@ class AlpinePackagesTest {
     @Test
     void queries_are_read_only() {
         HostFacts alpine =
-                new HostFacts("alpine", "3.22.1", "", "x86_64", "openrc", "apk", "6.12", false, true);
+                new HostFacts("alpine", "3.22.1", "", "x86_64", "openrc", 2, "apk", "6.12", 1, 1, false, true);
 
         assertThat(packages.prepare(alpine, false).line())
                 .contains("cloud-init status --wait", "apk --wait 600 update");

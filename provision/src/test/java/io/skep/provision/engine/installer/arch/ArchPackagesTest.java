@@ -40,7 +40,7 @@ class ArchPackagesTest {
 
     @Test
     void updates_existing_indexes_only_when_forced() {
-        HostFacts arch = new HostFacts("arch", "", "", "x86_64", "systemd", "pacman", "6.17", false, false);
+        HostFacts arch = new HostFacts("arch", "", "", "x86_64", "systemd", 2, "pacman", "6.17", 1, 1, false, false);
 
         assertThat(packages.prepare(arch, false).line())
                 .contains("ls /var/lib/pacman/sync/*.db > /dev/null 2>&1 && exit 0\n", "pac -Sy\n");

@@ -83,6 +83,6 @@ class BinaryArchiveTest {
     }
 
     private static HostFacts facts(String system, String init) {
-        return new HostFacts(system, "1", "", "x86_64", init, "", "6.1", false, false);
+        return new HostFacts(system, "1", "", "x86_64", init, 2, "", "6.1", 1, 1, false, false);
     }
 }

@@ -106,6 +106,6 @@ class DebianPackagesTest {
     }
 
     private static HostFacts facts(String system, String init, String tool, boolean cloudInit) {
-        return new HostFacts(system, "1", "", "x86_64", init, tool, "6.1", false, cloudInit);
+        return new HostFacts(system, "1", "", "x86_64", init, 2, tool, "6.1", 1, 1, false, cloudInit);
     }
 }

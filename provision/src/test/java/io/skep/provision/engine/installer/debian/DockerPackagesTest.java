@@ -157,6 +157,6 @@ class DockerPackagesTest {
     }
 
     private static HostFacts facts(String system, String codename) {
-        return new HostFacts(system, "1", codename, "x86_64", "systemd", "apt-get", "6.1", false, false);
+        return new HostFacts(system, "1", codename, "x86_64", "systemd", 2, "apt-get", "6.1", 1, 1, false, false);
     }
 }

@@ -152,6 +152,6 @@ class OfflinePackagesTest {
     }
 
     private static HostFacts facts(String system, String tool) {
-        return new HostFacts(system, "12", "bookworm", "x86_64", "systemd", tool, "6.1", false, false);
+        return new HostFacts(system, "12", "bookworm", "x86_64", "systemd", 2, tool, "6.1", 1, 1, false, false);
     }
 }

@@ -235,6 +235,6 @@ class RpmPackagesTest {
     }
 
     private static HostFacts facts(String system, String version, String tool) {
-        return new HostFacts(system, version, "", "x86_64", "systemd", tool, "6.1", false, false);
+        return new HostFacts(system, version, "", "x86_64", "systemd", 2, tool, "6.1", 1, 1, false, false);
     }
 }

@@ -24,7 +24,7 @@ class RpmRepositoryTest {
     private static final String TRUSTED_FINGERPRINT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";
     private static final String REFUSED = "exit " + EngineInstaller.SOURCE_REFUSED;
     private static final HostFacts ROCKY =
-            new HostFacts("rocky", "9.6", "", "x86_64", "systemd", "dnf", "6.1", false, false);
+            new HostFacts("rocky", "9.6", "", "x86_64", "systemd", 2, "dnf", "6.1", 1, 1, false, false);
 
     @TempDir
     Path root;

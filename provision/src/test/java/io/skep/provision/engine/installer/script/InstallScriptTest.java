@@ -77,6 +77,6 @@ class InstallScriptTest {
 
     private static HostFacts facts(boolean cloudInit) {
         return new HostFacts(
-                "debian", "13", "trixie", "x86_64", "systemd", "apt-get", "6.1", false, cloudInit);
+                "debian", "13", "trixie", "x86_64", "systemd", 2, "apt-get", "6.1", 1, 1, false, cloudInit);
     }
 }

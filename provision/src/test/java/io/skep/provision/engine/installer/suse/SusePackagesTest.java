@@ -80,7 +80,7 @@ class SusePackagesTest {
     @Test
     void forces_an_index_refresh_only_on_request() {
         HostFacts leap =
-                new HostFacts("opensuse-leap", "15.6", "", "x86_64", "systemd", "zypper", "6.4", false, false);
+                new HostFacts("opensuse-leap", "15.6", "", "x86_64", "systemd", 2, "zypper", "6.4", 1, 1, false, false);
 
         assertThat(packages.prepare(leap, false).line()).endsWith("zypp refresh\n'");
         assertThat(packages.prepare(leap, true).line()).endsWith("zypp refresh --force\n'");
