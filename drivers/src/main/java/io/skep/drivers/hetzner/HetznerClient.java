@@ -116,7 +116,8 @@ record HetznerClient(Map<String, String> environment, Channel channel) implement
                 .orElseThrow(() -> timedOut(what, "not listed"));
         if (!awaited.test(last)) {
             throw timedOut(
-                    what, last.path("status").asString("") + (last.path("locked").asBoolean(false) ? ", locked" : ""));
+                    what,
+                    last.path("status").asString("") + (last.path("locked").asBoolean(false) ? ", locked" : ""));
         }
         return last;
     }

@@ -172,9 +172,7 @@ public record BackingVm(
 
     /** Returns whether the plan destroys or replaces the VM or one of its parts. */
     public boolean isDestroyed(PlanContext context) {
-        return resources().stream()
-                .map(context::change)
-                .anyMatch(change -> change instanceof Change.Delete || change instanceof Change.Replace);
+        return resources().stream().map(context::change).anyMatch(Change::destroys);
     }
 
     /**

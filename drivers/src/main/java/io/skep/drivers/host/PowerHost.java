@@ -109,7 +109,8 @@ public record PowerHost(
     }
 
     /** The first half of a power cycle. It differs from powering off only in its effect, because the machine comes back. */
-    public record OffForRestart(Address address, String driver, String name, Entries settings) implements Step.OnResource {
+    public record OffForRestart(Address address, String driver, String name, Entries settings)
+            implements Step.OnResource {
 
         /** Returns the step for a host's stored spec. The driver must {@linkplain PowerHost#canCycle support it}. */
         public static OffForRestart of(Address address, Entries storedSpec) {

@@ -28,7 +28,7 @@ record FileChanges(List<Touch> removals, List<Touch> writes) {
             Optional<WrittenFile> before = context.observed(resource) instanceof Observed.Present present
                     ? WrittenFile.of(present.outputs(), paths)
                     : Optional.empty();
-            if (change instanceof Change.Delete || change instanceof Change.Replace) {
+            if (change.destroys()) {
                 before.ifPresent(file -> removals.add(new Touch(resource, file, removalStep(graph, change))));
             }
             WrittenFile.of(change.valuesAfter().orElse(Entries.NONE), paths)

@@ -298,7 +298,7 @@ public final class LoginFiles implements OrderRule {
             }
 
             Change change = context.change(host);
-            boolean machineEnds = change instanceof Change.Replace || change instanceof Change.Delete;
+            boolean machineEnds = change.destroys();
             boolean onlySuccessorNeedsFile = machineEnds && next.isPresent() && !isUsedBeforeItEnds(host);
             if (change instanceof Change.Forget || onlySuccessorNeedsFile) {
                 return Harm.NONE;

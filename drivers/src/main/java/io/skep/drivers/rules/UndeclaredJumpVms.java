@@ -58,7 +58,7 @@ public final class UndeclaredJumpVms implements OrderRule {
     }
 
     private static boolean isDestroyedVmAt(String jump, Address vm, PlanContext context) {
-        return (context.change(vm) instanceof Change.Replace || context.change(vm) instanceof Change.Delete)
+        return context.change(vm).destroys()
                 && context.observed(vm) instanceof Observed.Present(Entries _, Entries outputs)
                 && ObjectAddress.isVmAt(jump, vm, ProviderObject.attributes(outputs));
     }

@@ -63,7 +63,9 @@ public final class GeneratedKeys {
 
     /** Returns the private key files that drivers log in with, as absolute paths. */
     public static List<Path> currentSshKeys(Path dataDirectory) {
-        return LocalDirectory.childrenIfExists(dataDirectory.resolve(SSH).toAbsolutePath().normalize()).stream()
+        return LocalDirectory.childrenIfExists(
+                        dataDirectory.resolve(SSH).toAbsolutePath().normalize())
+                .stream()
                 .filter(file -> file.toString().endsWith(SSH_SUFFIX) && retirementOf(file) == 0)
                 .toList();
     }

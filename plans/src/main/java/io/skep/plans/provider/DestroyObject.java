@@ -1,7 +1,6 @@
 package io.skep.plans.provider;
 
 import io.skep.plans.apply.ApplyContext;
-import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.effect.Effect;
@@ -37,8 +36,7 @@ record DestroyObject(Address address) implements Step {
         ProvidedMachine machine = context.providedMachines().get(address);
         // If the resource itself is neither deleted nor replaced, this step destroys an old instance that an earlier
         // apply deposed. That instance is not the host's current VM.
-        boolean isCurrent =
-                context.change(address) instanceof Change.Delete || context.change(address) instanceof Change.Replace;
+        boolean isCurrent = context.change(address).destroys();
         return machine != null && isCurrent ? List.of(loss, new Effect.DeletesMachine(machine.host())) : List.of(loss);
     }
 

@@ -149,7 +149,7 @@ final class ObjectPlanner {
         ObjectView view = session.view(
                         question.spec(),
                         question.stored().map(ResourceState::spec).orElse(Entries.NONE))
-                .after(question.observed() instanceof Observed.Present present ? present.outputs() : Entries.NONE);
+                .after(question.observed().outputsOrNone());
         Entries before = view.of(prior.value());
         Reply update = prior.tainted()
                 ? Reply.of(prior.value())

@@ -23,7 +23,7 @@ public record MachineFacts(boolean stopped, Optional<String> movedTo) {
 
     /** Returns no facts unless the host is present. */
     public static MachineFacts of(Observed host) {
-        return of(host instanceof Observed.Present present ? present.values() : Entries.NONE);
+        return of(host.valuesOrNone());
     }
 
     public static MachineFacts answeringAt(String newAddress) {

@@ -57,4 +57,14 @@ public sealed interface Observed {
             this(reason, List.of(nextSteps));
         }
     }
+
+    /** Returns the values of a resource that is present. Otherwise there are none, also if it could not be read. */
+    default Entries valuesOrNone() {
+        return this instanceof Present present ? present.values() : Entries.NONE;
+    }
+
+    /** Like {@link #valuesOrNone}, for the outputs. */
+    default Entries outputsOrNone() {
+        return this instanceof Present present ? present.outputs() : Entries.NONE;
+    }
 }

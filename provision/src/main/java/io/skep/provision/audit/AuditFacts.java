@@ -98,9 +98,7 @@ public record AuditFacts(
         return new AuditFacts(
                 INFO.read(JsonValues.parseEntries(lines.first("info").orElse(""))),
                 JsonValues.parseEntries(lines.first("daemon").orElse("")),
-                lines.all("argument").stream()
-                        .map(AuditFacts::expandShortFlag)
-                        .toList(),
+                lines.all("argument").stream().map(AuditFacts::expandShortFlag).toList(),
                 parsePaths(lines.all("place")),
                 parseFiles(lines.all("file")),
                 lines.all("rule"),

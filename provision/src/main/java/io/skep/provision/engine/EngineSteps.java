@@ -45,7 +45,7 @@ public final class EngineSteps {
 
     static List<Step> create(Change.Create create, PlanContext context) {
         Address address = create.address();
-        Entries found = observedValues(context, address);
+        Entries found = context.observed(address).valuesOrNone();
         Set<EnginePart> parts = EnumSet.allOf(EnginePart.class);
         ChangeEngine change = new ChangeEngine(
                 address,
@@ -76,7 +76,9 @@ public final class EngineSteps {
         if (host instanceof Change.NoOp && context.observed(address) instanceof Observed.Absent) {
             return create.after();
         }
-        Entries found = host instanceof Change.Replace ? Entries.NONE : observedValues(context, address);
+        Entries found = host instanceof Change.Replace
+                ? Entries.NONE
+                : context.observed(address).valuesOrNone();
         // An interrupted first apply stores its spec in the state, whether or not it wrote those
         // settings to the host. So a stored setting counts as written only if the host has the same
         // value.
@@ -260,9 +262,5 @@ public final class EngineSteps {
         Step unconfigure = new UnconfigureEngine(address, before);
         boolean uninstalls = EngineSpec.of(before).onDestroy().is(EngineSpec.OnDestroy.UNINSTALL);
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
-    }
-
-    private static Entries observedValues(PlanContext context, Address address) {
-        return context.observed(address) instanceof Observed.Present(Entries values, Entries _) ? values : Entries.NONE;
     }
 }

@@ -56,7 +56,8 @@ record FirewallStatus(KeyedLines lines, Entries hostOutputs) {
      * listens for sshd, or if the port is forwarded, as it is from this machine's loopback address.
      */
     SortedSet<Long> sshPorts() {
-        TreeSet<Long> ports = lines.all("ssh").stream().map(Long::valueOf).collect(Collectors.toCollection(TreeSet::new));
+        TreeSet<Long> ports =
+                lines.all("ssh").stream().map(Long::valueOf).collect(Collectors.toCollection(TreeSet::new));
         if (ports.isEmpty()) {
             ports.add(22L);
         }

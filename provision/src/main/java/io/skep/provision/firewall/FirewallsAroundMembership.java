@@ -49,7 +49,7 @@ public final class FirewallsAroundMembership implements OrderRule {
             }
         }
         for (Node closing : concat(concat(revocations, removals), steps(graph, ReleaseFirewall.class))) {
-            if (leaves(context.change(nodeOf(closing)))) {
+            if (context.change(nodeOf(closing)).destroys()) {
                 order(graph, graph.steps(nodeOf(closing)), List.of(closing));
             }
         }
@@ -146,10 +146,6 @@ public final class FirewallsAroundMembership implements OrderRule {
                             || (staysInSwarm && context.observed(node.as(MemberType.KIND)) instanceof Observed.Absent));
             order(graph, stepsOf(graph, Kinds.NODE, mustLeaveFirst), List.of(configuration));
         }
-    }
-
-    private static boolean leaves(Change node) {
-        return node instanceof Change.Delete || node instanceof Change.Replace;
     }
 
     private static void order(StepGraph graph, List<Node> earlier, List<Node> later) {

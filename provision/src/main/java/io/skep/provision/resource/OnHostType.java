@@ -110,8 +110,7 @@ public abstract class OnHostType implements ResourceType, OnHosts, Rehearsable {
     public List<Step> deleteSteps(Change.Delete delete, PlanContext context) {
         Address address = delete.address();
         Address host = hostOf(address, delete.before());
-        boolean hostLeaves =
-                context.change(host) instanceof Change.Delete || context.change(host) instanceof Change.Replace;
+        boolean hostLeaves = context.change(host).destroys();
         boolean lost = hostLeaves && context.observed(address) instanceof Observed.Unreachable;
         return hostRemains(context, host) && !lost ? List.of(remove(address, delete.before())) : release(address);
     }

@@ -49,9 +49,8 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
                 && context.observed(volume) instanceof Observed.Present present
                 && WITH_DATA.contains(present.values().get(TimerType.STATUS))
                 && OnHostType.hostOf(volume, present.values()).equals(host);
-        boolean hostLeaves =
-                isDestroyed(context.change(host)) || context.change(host.engine()) instanceof Change.Delete;
-        if (!hostHasData || !hostLeaves || !isDestroyed(context.change(volume)) || context.erasesVolumes()) {
+        boolean hostLeaves = context.change(host).destroys() || context.change(host.engine()) instanceof Change.Delete;
+        if (!hostHasData || !hostLeaves || !context.change(volume).destroys() || context.erasesVolumes()) {
             return Optional.empty();
         }
         return Optional.of(new LastBackup(
@@ -59,10 +58,6 @@ public record LastBackup(Address address, Address target, Entries spec, boolean 
                 host,
                 BackupSpec.withoutCredentials(delete.before()),
                 !OnHostType.hostRemains(context, host)));
-    }
-
-    private static boolean isDestroyed(Change change) {
-        return change instanceof Change.Delete || change instanceof Change.Replace;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.network.BridgeRanges;
 import io.skep.plans.network.FreeAddressPool;
@@ -16,7 +17,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.settings.SwarmSpec;
 import io.skep.swarm.network.rules.PlannedSubnets;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ record NewSwarmNetwork(HostLinks first, List<HostLinks> peers) {
         try {
             return Optional.of(HostLinks.read(context, peer));
         } catch (RemoteException e) {
-            context.progress("The network of " + peer.label() + " is checked when it joins: " + ErrorText.of(e));
+            context.progress("The network of " + peer.label() + " is checked when it joins: " + FailureMessage.of(e));
             return Optional.empty();
         }
     }

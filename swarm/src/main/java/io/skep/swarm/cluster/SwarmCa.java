@@ -2,6 +2,7 @@ package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
@@ -10,7 +11,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.SwarmView;
 import io.skep.swarm.engineapi.document.DocumentWriter;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObservedValues;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
@@ -121,12 +121,12 @@ final class SwarmCa {
             if (downNodes.isEmpty() && lateNodes.isEmpty()) {
                 throw timeout;
             } else if (downNodes.isEmpty()) {
-                throw new RemoteException(ErrorText.of(timeout), /* retryable= */ false, timeout)
+                throw new RemoteException(FailureMessage.of(timeout), /* retryable= */ false, timeout)
                         .advising(NextStep.manual(
                                 "Free space on those hosts if their disks are full, or see their engines' logs."));
             }
             throw new RemoteException(
-                    ErrorText.of(timeout)
+                    FailureMessage.of(timeout)
                             + (downNodes.size() == 1
                                     ? ". Bring it back online or remove it."
                                     : ". Bring them back online or remove them.")

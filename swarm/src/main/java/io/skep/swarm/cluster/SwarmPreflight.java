@@ -5,6 +5,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.graph.PlannedStep;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
@@ -15,7 +16,6 @@ import io.skep.plans.resource.Reachability;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
@@ -102,8 +102,9 @@ public final class SwarmPreflight {
                 }
             } catch (RemoteException failure) {
                 if (!failure.retryable() && !mayGetInterface(host)) {
-                    errors.add(Diagnostic.error(host.label() + " cannot join the swarm", ErrorText.of(failure) + ".")
-                            .withHint("Correct the address in the host's swarm block."));
+                    errors.add(
+                            Diagnostic.error(host.label() + " cannot join the swarm", FailureMessage.of(failure) + ".")
+                                    .withHint("Correct the address in the host's swarm block."));
                 }
             }
         }
@@ -138,7 +139,7 @@ public final class SwarmPreflight {
                 } catch (RemoteException failure) {
                     Diagnostic unchecked = ClusterWarnings.SWARM_NOT_CHECKED.about(
                             Cluster.ADDRESS,
-                            "The services could not be checked before the drain: " + ErrorText.of(failure) + ".");
+                            "The services could not be checked before the drain: " + FailureMessage.of(failure) + ".");
                     // The last manager looks for the services of others again before it leaves.
                     yield List.of(
                             change(Cluster.ADDRESS) instanceof Change.Delete ? unchecked.withoutRefusal() : unchecked);

@@ -17,6 +17,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -28,7 +29,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.SwarmView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.Autolock;
@@ -117,7 +117,8 @@ public final class SwarmType
                             .equals(context.ownership().topology()));
         } catch (RemoteException e) {
             context.warnNow(
-                    CHECK_SKIPPED, "the labels of a swarm on " + host.label() + " were not read: " + ErrorText.of(e));
+                    CHECK_SKIPPED,
+                    "the labels of a swarm on " + host.label() + " were not read: " + FailureMessage.of(e));
             return Optional.empty();
         }
     }
@@ -183,7 +184,7 @@ public final class SwarmType
                             context, Managers.remember(context, manager).engine());
             return new Observed.Present(otherNodes ? values.with(OTHER_NODES, Values.bool(true)) : values, outputs);
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
     }
 
@@ -254,7 +255,7 @@ public final class SwarmType
                     return observe(context, target, host, membership);
                 }
             } catch (RemoteException e) {
-                connectionError = Optional.of(ErrorText.of(e));
+                connectionError = Optional.of(FailureMessage.of(e));
             }
         }
         return connectionError.isPresent() && target.stored().isPresent()
@@ -312,7 +313,7 @@ public final class SwarmType
                     return Optional.of(observe(context, importTarget, host, membership));
                 }
             } catch (RemoteException e) {
-                connectionErrors.add(ErrorText.of(e));
+                connectionErrors.add(FailureMessage.of(e));
             }
         }
         return Optional.of(

@@ -1,9 +1,9 @@
 package io.skep.swarm.image;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -53,7 +53,7 @@ public record PullFailure(ImageName image, Cause cause, String answer) {
     public static PullFailure of(ImageName image, RemoteException error) {
         return error instanceof EngineError refusal
                 ? of(image, refusal.engineMessage())
-                : new PullFailure(image, Cause.OTHER, ErrorText.of(error));
+                : new PullFailure(image, Cause.OTHER, FailureMessage.of(error));
     }
 
     /** Returns the error of a step whose pull has failed on a host. It is not retryable, and carries the cure. */

@@ -6,6 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -13,7 +14,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class HostSurvey {
             return HostImpact.of(host, contents, effects, containersSurviveRestart);
         } catch (RemoteException e) {
             context.warnNow(
-                    CHECK_SKIPPED, "the containers on " + host.label() + " were not listed: " + ErrorText.of(e));
+                    CHECK_SKIPPED, "the containers on " + host.label() + " were not listed: " + FailureMessage.of(e));
             return HostImpact.unread(host);
         }
     }

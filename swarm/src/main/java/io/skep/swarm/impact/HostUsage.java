@@ -3,6 +3,7 @@ package io.skep.swarm.impact;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.PortListener;
@@ -10,7 +11,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListedContainer;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.network.SwarmNetwork;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ record HostUsage(
         } catch (RemoteException e) {
             context.warnNow(
                     CHECK_SKIPPED,
-                    "the containers and networks on " + host.label() + " were not listed: " + ErrorText.of(e));
+                    "the containers and networks on " + host.label() + " were not listed: " + FailureMessage.of(e));
         }
 
         List<PortHolder> ports = new ArrayList<>();

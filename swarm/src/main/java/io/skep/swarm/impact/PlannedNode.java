@@ -9,7 +9,6 @@ import io.skep.plans.effect.PlanEffects;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.resource.ServerSurvey;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
@@ -51,8 +50,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
                 .ifPresent(survey -> survey.nodes().forEach(node -> surveyed.put(node.id(), node)));
         List<PlannedNode> nodes = new ArrayList<>();
         for (Address address : context.addresses(Kinds.NODE)) {
-            Entries outputs =
-                    context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
+            Entries outputs = context.observed(address).outputsOrNone();
             Optional<NodeView> before = NodeOutputs.of(outputs)
                     .nodeId()
                     .map(surveyed::remove)
@@ -70,7 +68,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
     private static PlannedNode of(PlanContext context, Address address, Optional<NodeView> before) {
         Optional<ObjectNode> copy = before.map(node -> node.json().deepCopy());
         Change change = context.change(address);
-        boolean hostDestroyed = destroys(context.change(address.host()));
+        boolean hostDestroyed = context.change(address.host()).destroys();
         Optional<ObjectNode> planned = switch (change) {
             case Change.Delete _ -> Optional.empty();
             case Change.Forget _ -> copy.filter(_ -> !hostDestroyed);
@@ -105,10 +103,6 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
         return node;
     }
 
-    private static boolean destroys(Change change) {
-        return change instanceof Change.Delete || change instanceof Change.Replace;
-    }
-
     /**
      * Returns what is known of a node before it joins: its engine's labels and its hostname, which
      * is null if unknown.
@@ -125,7 +119,7 @@ public record PlannedNode(Address address, Optional<NodeView> before, Optional<N
                 .filter(host -> HostOutputs.of(host).isMadeElsewhere())
                 .isEmpty();
         Optional<String> ownName = context.survey(ServerSurvey.class)
-                .filter(_ -> !destroys(context.change(address.host())))
+                .filter(_ -> !context.change(address.host()).destroys())
                 .map(survey -> survey.hostnames().get(address.host()));
         node.putObject("Description").put("Hostname", isNamed ? name : ownName.orElse(null));
         context.valuesBefore(address.engine())

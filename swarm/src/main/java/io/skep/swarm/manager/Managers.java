@@ -2,6 +2,7 @@ package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.LockedOutException;
 import io.skep.plans.remote.RemoteException;
@@ -13,7 +14,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.SnapshotReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,7 +121,7 @@ public final class Managers {
                 try {
                     yield reader.read(remember(context, reached).engine());
                 } catch (RemoteException error) {
-                    yield new Observed.Unreachable(ErrorText.of(error));
+                    yield new Observed.Unreachable(FailureMessage.of(error));
                 }
             }
         };
@@ -263,9 +263,9 @@ public final class Managers {
                 if (!isAuthoritative) {
                     continue;
                 }
-                unavailable.put(host, ErrorText.of(error));
+                unavailable.put(host, FailureMessage.of(error));
                 if (!isGone(context, host)) {
-                    failures.add(ErrorText.of(error));
+                    failures.add(FailureMessage.of(error));
                 }
             }
         }
@@ -352,7 +352,7 @@ public final class Managers {
                 engine = openManager(context, host);
             } catch (RemoteException e) {
                 // Treat every failure as retryable: try the next manager now, and this one again later.
-                lastError = new RemoteException(ErrorText.of(e), /* retryable= */ true, e);
+                lastError = new RemoteException(FailureMessage.of(e), /* retryable= */ true, e);
                 continue;
             }
             try {

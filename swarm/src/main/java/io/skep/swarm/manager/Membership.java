@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.network.LocalPools;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -8,7 +9,6 @@ import io.skep.plans.resource.Reachability;
 import io.skep.swarm.engineapi.EngineInfo;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.SwarmView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +152,7 @@ public record Membership(
                     timeout, host.label() + ": the host did not respond", () -> of(HostEngines.reader(context, host))));
         } catch (RemoteException e) {
             context.progress(
-                    host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(e));
+                    host.label() + " is unreachable, so skep cannot make it leave the swarm: " + FailureMessage.of(e));
             return Optional.empty();
         }
     }

@@ -125,9 +125,7 @@ public final class NodeDocument {
 
     /** Returns a node's IP address. A leader may report its own as 0.0.0.0, and the other nodes use its Raft address. */
     public static String addressOf(NodeView entry) {
-        return entry.address().isEmpty() || entry.address().equals("0.0.0.0")
-                ? entry.raftIp()
-                : entry.address();
+        return entry.address().isEmpty() || entry.address().equals("0.0.0.0") ? entry.raftIp() : entry.address();
     }
 
     /** Returns the outputs to store for a node. */

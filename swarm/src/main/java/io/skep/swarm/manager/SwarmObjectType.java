@@ -7,6 +7,7 @@ import io.skep.plans.core.model.OwnedResource;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -14,7 +15,6 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmObject;
@@ -129,7 +129,7 @@ public abstract class SwarmObjectType<T extends SwarmObject> implements Resource
                 }
             };
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
     }
 

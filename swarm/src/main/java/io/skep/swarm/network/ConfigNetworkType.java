@@ -9,6 +9,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.rehearsal.CopyContext;
@@ -23,7 +24,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.document.ClusterBlock;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.Cluster;
@@ -113,7 +113,7 @@ public final class ConfigNetworkType implements ResourceType, Rehearsable {
                     matchingHosts.add(host);
                 }
             } catch (RemoteException e) {
-                return new Observed.Unreachable(ErrorText.of(e));
+                return new Observed.Unreachable(FailureMessage.of(e));
             }
         }
         return settings.isEmpty()

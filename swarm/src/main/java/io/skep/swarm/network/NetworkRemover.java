@@ -1,6 +1,7 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
@@ -10,7 +11,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -101,12 +101,12 @@ final class NetworkRemover {
         // The engine gives only the ID of the service that is in the way.
         Matcher service = SERVICE_ID.matcher(error.engineMessage());
         if (!service.find()) {
-            return inUse ? new RemoteException(ErrorText.of(error), /* retryable= */ true, error) : error;
+            return inUse ? new RemoteException(FailureMessage.of(error), /* retryable= */ true, error) : error;
         }
         Optional<SwarmService> user = SwarmService.find(manager, service.group(1));
         String name = user.map(SwarmService::name).orElse(service.group(1));
         boolean mayLeave = !detached || user.filter(OneOff::is).isPresent();
-        return new RemoteException(ErrorText.of(error).replace(service.group(1), name), inUse && mayLeave, error);
+        return new RemoteException(FailureMessage.of(error).replace(service.group(1), name), inUse && mayLeave, error);
     }
 
     /**
@@ -133,7 +133,7 @@ final class NetworkRemover {
         } catch (RemoteException error) {
             // A node that is unreachable, or that keeps the network for a standalone container, must not block the
             // removal.
-            context.progress("Network " + name + " may still exist on a node: " + ErrorText.of(error));
+            context.progress("Network " + name + " may still exist on a node: " + FailureMessage.of(error));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.skep.swarm.node;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -13,7 +14,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.AbandonedSwarm;
 import io.skep.swarm.manager.AdvertiseAddress;
@@ -130,7 +130,7 @@ final class NodeRefresher {
                             : unavailable.observed();
             };
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
     }
 
@@ -329,7 +329,7 @@ final class NodeRefresher {
         try {
             return new LocalView.Reported(Membership.of(HostEngines.reader(context, node)));
         } catch (RemoteException e) {
-            return new LocalView.Unreachable(ErrorText.of(e));
+            return new LocalView.Unreachable(FailureMessage.of(e));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.skep.swarm.secret;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.RequiresEffect;
@@ -13,7 +14,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
@@ -74,7 +74,7 @@ public record RemoveContent(Address address) implements ObjectStep, Step.Interru
                 throw e;
             }
             // Another attempt would only wait as long again.
-            throw new RemoteException(ErrorText.of(e), /* retryable= */ false, e)
+            throw new RemoteException(FailureMessage.of(e), /* retryable= */ false, e)
                     .advising(NextStep.manual(
                             "Take it off that service, with `docker service update --" + address.kind() + "-rm`."));
         }

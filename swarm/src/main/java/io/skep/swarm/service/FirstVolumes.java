@@ -3,6 +3,7 @@ package io.skep.swarm.service;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -11,7 +12,6 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.image.ImageView;
@@ -53,7 +53,8 @@ record FirstVolumes(ApplyContext context, EngineApi manager, Address address, Ke
                     .forEach(path -> byPath.put(path, KeptVolumes.firstName(address, path, context.stepId())));
         } catch (RemoteException e) {
             // Swarm may pick a node that can get the image. Otherwise the rollout fails, with the task's own error.
-            context.warnNow(CHECK_SKIPPED, "the volumes that the image declares were not read: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the volumes that the image declares were not read: " + FailureMessage.of(e));
         }
         return new FirstVolumes(context, manager, address, new KeptVolumes(byPath));
     }

@@ -5,6 +5,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PinnedSpec;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hook.HookType;
 import io.skep.plans.remote.RemoteException;
@@ -15,7 +16,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -255,7 +255,7 @@ record ImagePinner(ReadContext context, Resource desired, RefreshTarget target) 
         try {
             return new Login(Registry.authFor(context, image), Optional.empty());
         } catch (RemoteException e) {
-            return new Login(RegistryAuth.NONE, Optional.of(ErrorText.of(e)));
+            return new Login(RegistryAuth.NONE, Optional.of(FailureMessage.of(e)));
         }
     }
 

@@ -7,6 +7,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -19,7 +20,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListedContainer;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.PlannedSwarm;
 import io.skep.swarm.manager.HostEngines;
@@ -92,7 +92,8 @@ public final class DataAmongSources implements PlanCheck {
             }
         } catch (RemoteException e) {
             context.warnNow(
-                    CHECK_SKIPPED, "the tasks on " + host.label() + " were not searched for data: " + ErrorText.of(e));
+                    CHECK_SKIPPED,
+                    "the tasks on " + host.label() + " were not searched for data: " + FailureMessage.of(e));
         }
         return found;
     }

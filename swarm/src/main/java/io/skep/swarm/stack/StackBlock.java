@@ -249,7 +249,8 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     public Map<Address, List<List<String>>> ignoredPaths(
             EvaluatedBlock block, List<Resource> resources, List<List<String>> entries, SourceRange range) {
         // An entry may name a service whose profile is not active.
-        Supplier<List<Resource>> ofAllProfiles = () -> resources(block.withBody(block.body().with("profiles", Values.texts(List.of("*"))))
+        Supplier<List<Resource>> ofAllProfiles =
+                () -> resources(block.withBody(block.body().with("profiles", Values.texts(List.of("*"))))
                         .withDiagnostics(new Diagnostics()));
         return new IgnoredServiceFields(StackReader.quiet(block).names(), SCHEMA, block.diagnostics(), range)
                 .resolve(entries, resources, ofAllProfiles);

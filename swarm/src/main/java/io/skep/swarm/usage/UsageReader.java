@@ -3,12 +3,12 @@ package io.skep.swarm.usage;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.HostEngines;
@@ -91,7 +91,7 @@ public final class UsageReader {
         try {
             return measure(host.get(), tasks);
         } catch (RemoteException e) {
-            return unmeasured(host.get().label(), ErrorText.of(e), tasks);
+            return unmeasured(host.get().label(), FailureMessage.of(e), tasks);
         }
     }
 

@@ -12,6 +12,7 @@ import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
@@ -25,7 +26,6 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.node.membership.FenceNode;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
@@ -88,7 +88,7 @@ public final class DeclaredVolumeType extends VolumeType implements Diffing, Seq
         try {
             return VolumeRefresher.read(context, target);
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e), e.nextSteps());
+            return new Observed.Unreachable(FailureMessage.of(e), e.nextSteps());
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.swarm.volume;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.LossKind;
 import io.skep.plans.effect.RequiresEffect;
@@ -10,7 +11,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmVolume;
 import io.skep.swarm.manager.Managers;
@@ -67,7 +67,7 @@ public record RemoveVolume(Address address) implements ObjectStep {
             manager.delete(drained.apiPath());
         } catch (EngineError error) {
             throw error.engineMessage().contains("in use")
-                    ? new RemoteException(ErrorText.of(error), /* retryable= */ true, error)
+                    ? new RemoteException(FailureMessage.of(error), /* retryable= */ true, error)
                     : error;
         }
         // The storage plugin removes the volume asynchronously, so poll again.

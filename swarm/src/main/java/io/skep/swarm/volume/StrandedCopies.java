@@ -11,6 +11,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.model.order.StepGraph;
 import io.skep.plans.core.model.order.StepGraph.Node;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyResults;
 import io.skep.plans.core.survey.SurveyScope;
@@ -20,7 +21,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.volume.copy.OldCopy;
@@ -76,7 +76,7 @@ public final class StrandedCopies implements OrderRule {
                         measure ? measured(context, stranded) : stranded,
                         Optional.empty());
             } catch (RemoteException e) {
-                return new OnHost(host, List.of(), List.of(), Optional.of(ErrorText.of(e)));
+                return new OnHost(host, List.of(), List.of(), Optional.of(FailureMessage.of(e)));
             }
         }
 

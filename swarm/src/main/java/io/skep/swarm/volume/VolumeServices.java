@@ -228,7 +228,6 @@ final class VolumeServices {
      * found.
      */
     static ServiceSpec running(PlanContext context, Address service) {
-        return ServiceSpec.of(
-                context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE);
+        return ServiceSpec.of(context.observed(service).valuesOrNone());
     }
 }

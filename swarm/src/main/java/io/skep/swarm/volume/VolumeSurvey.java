@@ -6,6 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.remote.RemoteException;
@@ -17,7 +18,6 @@ import io.skep.plans.schedule.BackupSpec;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.impact.HostSurvey;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.LocalVolumeSpec.Status;
@@ -102,7 +102,7 @@ public record VolumeSurvey(
         } catch (RemoteException e) {
             context.warnNow(
                     CHECK_SKIPPED,
-                    "volume " + name + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
+                    "volume " + name + " was not looked for on " + host.label() + ": " + FailureMessage.of(e));
             return Map.of();
         }
     }
@@ -124,7 +124,7 @@ public record VolumeSurvey(
                                 backup, scope.desired().apply(Kinds.MOUNT).values());
                 snapshots.put(volume, VolumeSnapshots.list(context, volume, BackupSpec.of(backup), isOnHost));
             } catch (RemoteException e) {
-                failures.put(volume, ErrorText.of(e));
+                failures.put(volume, FailureMessage.of(e));
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.skep.cli.adopt;
 
 import io.skep.cli.takeover.SwarmFiles;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.Value;
 import io.skep.swarm.engineapi.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,8 @@ public record AdoptReport(SwarmFiles files) {
     /** Returns a line for each kind: how many resources were adopted, and the attributes that any of them sets. */
     private String summarizeByKind() {
         SortedMap<String, List<AdoptedResource>> byKind = resources().stream()
-                .collect(Collectors.groupingBy(resource -> resource.address().kind(), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        resource -> resource.address().kind(), TreeMap::new, Collectors.toList()));
         StringBuilder text = new StringBuilder();
         byKind.forEach((kind, resources) -> {
             SortedSet<String> paths = new TreeSet<>();

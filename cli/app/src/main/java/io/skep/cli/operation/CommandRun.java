@@ -109,8 +109,7 @@ public final class CommandRun {
         return session.withoutNeedingVariables((topology, loaded) -> {
             session.announceWorkspace();
             CommandRun run = new CommandRun(session, topology, loaded, locking);
-            if (session.stateWithResources()
-                    .isEmpty()) {
+            if (session.stateWithResources().isEmpty()) {
                 run.print("The state has no hosts and no swarm.");
                 run.advise(NextStep.skep("apply"));
                 return ExitCode.FAILED;

@@ -175,9 +175,8 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
     /** Loads the topology in the working directory without reporting anything. */
     @Override
     public LoadedTopology readTopology() {
-        LoadedTopology loaded = LoadedTopology.read(
-                        skep, components, variableInputs())
-                .withValuesOf(this::readableState, components);
+        LoadedTopology loaded =
+                LoadedTopology.read(skep, components, variableInputs()).withValuesOf(this::readableState, components);
         loaded.topology().ifPresent(stateLocalizer::usePathsFrom);
         return loaded;
     }
@@ -231,8 +230,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
         if (!held.isEmpty()) {
             reporter.hint("Taken from the state, not from the topology: " + Wording.list(held, 5) + ".");
         }
-        WorkspaceVariables variables =
-                new WorkspaceVariables(skep, loaded, variableInputs());
+        WorkspaceVariables variables = new WorkspaceVariables(skep, loaded, variableInputs());
         variables.adviceForUnset().ifPresent(step -> skep.advice().add(List.of(step)));
         return run(
                 loaded,
@@ -357,8 +355,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /** Returns the backend and the encryption keys of the state. */
     public BackendConfig backend() {
-        BackendConfig config = backend.orElseGet(
-                () -> BackendConfig.current(skep, variableInputs()));
+        BackendConfig config = backend.orElseGet(() -> BackendConfig.current(skep, variableInputs()));
         backend = Optional.of(config);
         return config;
     }
@@ -379,8 +376,7 @@ public final class CommandSession implements FleetWatcher.Source, AutoCloseable 
 
     /** Returns a resolver that recomputes a saved plan's sensitive values. */
     public ValueResolver resolverFor(Plan plan) {
-        return LoadedTopology.resolver(
-                plan, skep, components, variableInputs());
+        return LoadedTopology.resolver(plan, skep, components, variableInputs());
     }
 
     /**

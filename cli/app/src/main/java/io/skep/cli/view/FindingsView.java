@@ -5,10 +5,10 @@ import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.TextWidth;
 import io.skep.cli.view.diff.CompactRows;
 import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
 import io.skep.plans.core.state.RunFinding.Thing;
 import io.skep.plans.core.state.RunFinding.Verdict;
-import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.text.Wording;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,8 +98,10 @@ public final class FindingsView {
     }
 
     private static String describe(List<RunFinding> alike) {
-        List<String> names =
-                alike.stream().map(RunFinding::name).sorted(CompactRows.BY_NAME_AND_NUMBER).toList();
+        List<String> names = alike.stream()
+                .map(RunFinding::name)
+                .sorted(CompactRows.BY_NAME_AND_NUMBER)
+                .toList();
         return plural(alike.getFirst())
                 .filter(_ -> alike.size() > 1)
                 .map(clause -> alike.size() + " " + clause + ": " + Wording.list(names, MAX_NAMES))

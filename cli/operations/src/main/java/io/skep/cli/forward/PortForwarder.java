@@ -1,11 +1,11 @@
 package io.skep.cli.forward;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.AdvisedException;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -109,7 +109,7 @@ public final class PortForwarder implements AutoCloseable {
             return bound;
         } catch (IOException | UnsupportedOperationException e) {
             throw new UserError(
-                    "Cannot listen on " + requested.endpoint() + ": " + Wording.sentence(ErrorText.of(e))
+                    "Cannot listen on " + requested.endpoint() + ": " + Wording.sentence(FailureMessage.of(e))
                             + " Choose another -address or local port, or write :" + requested.remote()
                             + " for any free port.",
                     e);
@@ -166,7 +166,7 @@ public final class PortForwarder implements AutoCloseable {
 
     private void report(String summary, Exception cause) {
         if (!closed) {
-            String reason = ErrorText.of(cause);
+            String reason = FailureMessage.of(cause);
             onFailure.accept(summary + ": " + reason + (reason.endsWith(".") ? "" : "."));
         }
     }

@@ -4,6 +4,7 @@ import io.skep.cli.health.data.StrandedData;
 import io.skep.cli.health.data.UntiedServices;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
@@ -15,7 +16,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
 import io.skep.swarm.service.mount.TaskFiles;
@@ -80,7 +80,7 @@ final class UnprotectedData {
                     "volume",
                     Subject.of(SubjectKind.HOST, host.label()),
                     "its anonymous volumes could not be checked",
-                    ErrorText.of(e),
+                    FailureMessage.of(e),
                     Problem.manual("Check the connection to " + host.label() + "."));
             return new HostSearch(List.of(), Optional.of(failure));
         }
@@ -140,7 +140,7 @@ final class UnprotectedData {
                     "volume",
                     subject,
                     "The users of volume " + name + " could not be checked",
-                    ErrorText.of(e),
+                    FailureMessage.of(e),
                     Problem.manual("Check the connection to "
                             + inUse.get().hostAddress().label() + ".")));
         }

@@ -5,6 +5,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.apply.ReadBack;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.RunFinding;
 import io.skep.plans.core.state.RunFinding.Happening;
 import io.skep.plans.core.state.RunFinding.Thing;
@@ -20,7 +21,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Cluster;
@@ -137,7 +137,7 @@ public record ClusterReadBack(int parallelism) implements ReadBack {
                 }
                 return Optional.empty();
             } catch (RemoteException e) {
-                return Optional.of(unread(subject, ErrorText.of(e)));
+                return Optional.of(unread(subject, FailureMessage.of(e)));
             }
         });
         return new Reading(

@@ -10,6 +10,7 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.refresh.RefreshView;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.Redactor;
 import io.skep.plans.core.runtime.ResourceOutputs;
@@ -20,7 +21,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observations;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -173,7 +173,7 @@ final class AvailabilityMonitor implements EventListener, AutoCloseable {
                         .ifPresent(error -> taskErrors.put(service.name(), error));
             }
         } catch (RemoteException e) {
-            latest.keySet().forEach(name -> taskErrors.put(name, "not known: " + ErrorText.of(e)));
+            latest.keySet().forEach(name -> taskErrors.put(name, "not known: " + FailureMessage.of(e)));
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.cli.rehearsal;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.image.ImageArchive;
@@ -16,7 +17,6 @@ import io.skep.provision.bundle.ImageTag;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.transfer.EngineImages;
@@ -227,7 +227,7 @@ final class ImageSupply {
             } catch (RemoteException e) {
                 differences.add(
                         location.host().orElse(service),
-                        "No images come from " + location.label() + ": " + ErrorText.of(e) + ".");
+                        "No images come from " + location.label() + ": " + FailureMessage.of(e) + ".");
                 engines.put(location, Optional.empty());
             }
         }

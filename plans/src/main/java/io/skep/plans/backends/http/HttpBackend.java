@@ -127,7 +127,8 @@ public final class HttpBackend implements RemoteBackend {
             lock.releaseLeftover();
             for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
                 FetchedDocument fetched = fetch();
-                SortedMap<String, byte[]> updated = new TreeMap<>(fetched.document().entries());
+                SortedMap<String, byte[]> updated =
+                        new TreeMap<>(fetched.document().entries());
                 updater.accept(updated);
                 if (hasSameEntries(updated, fetched.document().entries())) {
                     return false;
@@ -169,8 +170,7 @@ public final class HttpBackend implements RemoteBackend {
     }
 
     /** Applies an update while this process holds the server's lock, and returns whether it changed the entries. */
-    private boolean updateUnderLock(Consumer<SortedMap<String, byte[]>> updater, String lockId)
-            throws IOException {
+    private boolean updateUnderLock(Consumer<SortedMap<String, byte[]>> updater, String lockId) throws IOException {
         FetchedDocument fetched = fetch();
         SortedMap<String, byte[]> updated = new TreeMap<>(fetched.document().entries());
         updater.accept(updated);

@@ -23,7 +23,10 @@ public record OmittedChange(Address address, String symbol, List<String> fields,
         return new OmittedChange(
                 change.address(),
                 change.symbol(),
-                change.differences().stream().map(OmittedChange::attributeOf).distinct().toList(),
+                change.differences().stream()
+                        .map(OmittedChange::attributeOf)
+                        .distinct()
+                        .toList(),
                 change instanceof Change.Replace replace
                         && (replace.cause() == Change.Cause.REQUESTED || replace.cause() == Change.Cause.TRIGGERED));
     }

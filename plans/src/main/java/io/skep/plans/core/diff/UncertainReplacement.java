@@ -9,7 +9,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Outline;
-import io.skep.plans.text.value.Value;
 import io.skep.plans.warning.TopologyWarnings;
 import java.util.List;
 import java.util.Map;

@@ -142,6 +142,11 @@ public sealed interface Change {
         return this instanceof Create || this instanceof Update || this instanceof Replace;
     }
 
+    /** Returns whether the change deletes or replaces the resource. */
+    default boolean destroys() {
+        return this instanceof Delete || this instanceof Replace;
+    }
+
     /** Returns whether the change gives an attribute a new value, which it does for all if it creates or replaces the resource. */
     default boolean setsAttribute(String path) {
         return this instanceof Update update

@@ -97,7 +97,8 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
                 .filter(other -> other.as(source.kind()).equals(source) && !Kinds.isFromProvider(other.kind()))
                 .toList();
         Function<Address, Collection<Address>> dependents = dependency -> siblings.stream()
-                .filter(sibling -> !sibling.equals(source) && state.dependencies(sibling).contains(dependency))
+                .filter(sibling ->
+                        !sibling.equals(source) && state.dependencies(sibling).contains(dependency))
                 .toList();
         return Kinds.isFromProvider(source.kind()) ? Set.of() : Traversal.from(dependents.apply(source), dependents);
     }

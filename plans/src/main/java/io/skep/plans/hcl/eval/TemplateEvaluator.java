@@ -93,8 +93,7 @@ final class TemplateEvaluator {
         if (OpaqueValues.containsSecret(condition)) {
             fragments.values.add(SENSITIVE_MARKER);
         }
-        boolean isTrue =
-                OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
+        boolean isTrue = OperatorEvaluator.requireBool(OpaqueValues.reveal(condition), directive.condition(), scope);
         collect(isTrue ? directive.whenTrue() : directive.whenFalse(), scope, fragments);
     }
 

@@ -149,7 +149,9 @@ public record HostSetup(KeyedLines lines) {
     void writeDaemonJson(Connection host, ObjectNode daemon, boolean hasSecret)
             throws RemoteException, InterruptedException {
         String path = lines.first("link").orElse(EngineFiles.DAEMON_JSON);
-        String mode = hasSecret ? lines.first("mode").orElse("644").replaceFirst(".$", "0") : lines.first("mode").orElse("644");
+        String mode = hasSecret
+                ? lines.first("mode").orElse("644").replaceFirst(".$", "0")
+                : lines.first("mode").orElse("644");
         String owner = lines.first("owner").orElse("0:0");
         boolean hasDefaultMetadata = path.equals(EngineFiles.DAEMON_JSON) && mode.equals("644") && owner.equals("0:0");
         if (daemon.isEmpty() && hasDefaultMetadata) {

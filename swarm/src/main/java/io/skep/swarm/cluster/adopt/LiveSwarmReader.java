@@ -1,6 +1,7 @@
 package io.skep.swarm.cluster.adopt;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -13,7 +14,6 @@ import io.skep.swarm.cluster.legacy.LegacyImporter;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.document.AdoptedResource;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -98,7 +98,7 @@ public final class LiveSwarmReader {
             manager = manager.or(() -> Optional.of(engine));
             membership = membership.or(() -> Optional.of(reported));
         } catch (RemoteException e) {
-            skipped.add(host + " is unreachable: " + ErrorText.of(e));
+            skipped.add(host + " is unreachable: " + FailureMessage.of(e));
         }
     }
 

@@ -3,6 +3,7 @@ package io.skep.swarm.cluster.legacy;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -10,7 +11,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.document.AdoptedResource;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.NonDefaultValues;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.AdvertiseAddress;
@@ -42,7 +42,7 @@ public final class LegacyImporter {
         try {
             containers = LegacyContainer.list(HostEngines.reader(context, host));
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
         if (containers.isEmpty()) {
             return new Observed.Absent();
@@ -103,7 +103,7 @@ public final class LegacyImporter {
                     adopted.put(host, toBlock(context, host, containers));
                 }
             } catch (RemoteException e) {
-                skipped.add(host + " could not be checked for a legacy swarm: " + ErrorText.of(e));
+                skipped.add(host + " could not be checked for a legacy swarm: " + FailureMessage.of(e));
             }
         }
         return adopted;

@@ -2,13 +2,13 @@ package io.skep.swarm.cluster.legacy;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObservedValues;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.manager.AdvertiseAddress;
@@ -42,7 +42,7 @@ final class LegacyRefresher {
         try {
             return new LegacyRefresher(context, target).observe(HostEngines.reader(context, host));
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
     }
 

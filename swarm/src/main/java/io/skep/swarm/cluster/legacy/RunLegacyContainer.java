@@ -3,6 +3,7 @@ package io.skep.swarm.cluster.legacy;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -10,7 +11,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
 import io.skep.swarm.image.Registry;
@@ -131,7 +131,7 @@ public record RunLegacyContainer(
         } catch (RemoteException e) {
             throw new RemoteException(
                     engine.host() + ": image " + image + " is not on the engine and could not be pulled: "
-                            + ErrorText.of(e)
+                            + FailureMessage.of(e)
                             + ". Export it with `docker save` and preload the archive: engine { preload = [\"swarm.tar\"] }",
                     e.retryable(),
                     e);

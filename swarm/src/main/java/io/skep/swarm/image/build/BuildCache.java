@@ -3,12 +3,12 @@ package io.skep.swarm.image.build;
 import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.transfer.DockerBuild;
 import io.skep.swarm.image.transfer.EngineImages;
@@ -50,7 +50,7 @@ record BuildCache(ApplyContext context, EngineApi engine) {
             }
         } catch (RemoteException e) {
             context.warnNow(
-                    CLEANUP_INCOMPLETE, "what earlier builds left stays until the next one: " + ErrorText.of(e));
+                    CLEANUP_INCOMPLETE, "what earlier builds left stays until the next one: " + FailureMessage.of(e));
         }
     }
 

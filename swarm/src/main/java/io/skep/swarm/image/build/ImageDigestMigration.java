@@ -1,8 +1,8 @@
 package io.skep.swarm.image.build;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.context.BuildContext;
 import io.skep.swarm.image.transfer.EngineImages;
 import io.skep.swarm.image.transfer.EngineLocation;
@@ -58,7 +58,7 @@ final class ImageDigestMigration {
                     return true;
                 }
             } catch (RemoteException e) {
-                context.progress("cannot tell how " + location.label() + " got its image: " + ErrorText.of(e));
+                context.progress("cannot tell how " + location.label() + " got its image: " + FailureMessage.of(e));
             }
         }
         return false;

@@ -41,7 +41,7 @@ record ImageOutputs(
     }
 
     static ImageOutputs of(Observed observed) {
-        return of(observed instanceof Observed.Present present ? present.outputs() : Entries.NONE);
+        return of(observed.outputsOrNone());
     }
 
     Optional<ImageName> name() {

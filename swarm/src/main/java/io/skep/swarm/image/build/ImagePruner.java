@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.image.RebuiltTags;
@@ -14,7 +15,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageKeeper;
@@ -50,7 +50,7 @@ public record ImagePruner(ApplyContext context, EngineApi engine) {
             } catch (RemoteException e) {
                 context.warnNow(
                         CLEANUP_INCOMPLETE,
-                        "old images are kept, because the services cannot be listed: " + ErrorText.of(e));
+                        "old images are kept, because the services cannot be listed: " + FailureMessage.of(e));
                 return Optional.empty();
             }
         }
@@ -216,7 +216,7 @@ public record ImagePruner(ApplyContext context, EngineApi engine) {
             new ImagePruner(context, EngineLocation.LOCAL.api(context)).removeRepository(repository);
         } catch (RemoteException e) {
             context.warnNow(
-                    CLEANUP_INCOMPLETE, "local copies of " + repository + " are not removed: " + ErrorText.of(e));
+                    CLEANUP_INCOMPLETE, "local copies of " + repository + " are not removed: " + FailureMessage.of(e));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.skep.swarm.image.build;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.NoAnswerException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.transfer.EngineImages;
@@ -68,7 +68,7 @@ public record ImageSearch(Optional<ImageHolders> source, List<String> failures, 
                     return new ImageSearch(Optional.of(source), failures, true);
                 }
             } catch (RemoteException e) {
-                failures.add(ErrorText.of(e));
+                failures.add(FailureMessage.of(e));
                 builderAnswers &= !builder.equals(Optional.of(location));
                 askedAllNodes &= !nodes.contains(location) || (builderAnswers && NoAnswerException.isCauseOf(e));
             }

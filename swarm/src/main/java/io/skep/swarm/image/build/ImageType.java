@@ -17,6 +17,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.model.trigger.Trigger;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.image.BuiltImages;
 import io.skep.plans.rehearsal.CopyContext;
@@ -31,7 +32,6 @@ import io.skep.plans.schema.SpecReader;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import io.skep.swarm.image.context.BuildContext;
@@ -197,7 +197,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
             return new PinnedSpec(pinned, List.of(error));
         } catch (RemoteException e) {
             Diagnostic warning = ServiceWarnings.BUILD_ENGINE_UNREACHABLE
-                    .about(desired.address(), subject + " must be built, but " + ErrorText.of(e) + ".")
+                    .about(desired.address(), subject + " must be built, but " + FailureMessage.of(e) + ".")
                     .withHint("Start Docker Engine, or set build_host to build on one of the hosts.");
             return new PinnedSpec(pinned, List.of(warning));
         }
@@ -376,8 +376,7 @@ public final class ImageType implements ResourceType, Pinning, Diffing, Naming, 
     }
 
     private List<Step> buildSteps(Address address, Entries spec, PlanContext context) {
-        Entries prior =
-                context.observed(address) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
+        Entries prior = context.observed(address).outputsOrNone();
         List<Step> steps = new ArrayList<>();
         ImageSpec.of(spec)
                 .builder()

@@ -2,12 +2,12 @@ package io.skep.swarm.image.transfer;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Scripts;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.warning.ServiceWarnings;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class BuildLogins {
             } catch (RemoteException e) {
                 context.warnNow(
                         ServiceWarnings.IMAGE_NOT_RESOLVED,
-                        "the build gets no credentials for " + server + ": " + ErrorText.of(e));
+                        "the build gets no credentials for " + server + ": " + FailureMessage.of(e));
             }
         }
         return logins;

@@ -1,6 +1,7 @@
 package io.skep.swarm.image.transfer;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
@@ -8,7 +9,6 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Platform;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public record ImageHolders(List<EngineLocation> locations, ImageName image, Plat
                 }
                 // An incomplete image must not pass for the real one.
                 target.delete(image.removalPath());
-                if (ErrorText.of(e).contains("no space left on device")) {
+                if (FailureMessage.of(e).contains("no space left on device")) {
                     throw e.advising(NextStep.manual("Free disk space on " + target.host() + "."));
                 } else if (present == 0) {
                     throw e;

@@ -3,8 +3,8 @@ package io.skep.swarm.image.transfer;
 import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class SharedSave implements AutoCloseable {
             throw new RemoteException(
                     "no engine can supply " + name.text()
                             + failures.stream()
-                                    .map(failure -> "; " + ErrorText.of(failure))
+                                    .map(failure -> "; " + FailureMessage.of(failure))
                                     .collect(Collectors.joining()),
                     failures.stream().anyMatch(RemoteException::retryable));
         }
@@ -80,7 +80,7 @@ final class SharedSave implements AutoCloseable {
         try {
             removeFiles();
         } catch (RemoteException e) {
-            context.warnNow(CLEANUP_INCOMPLETE, "temporary files stay: " + ErrorText.of(e));
+            context.warnNow(CLEANUP_INCOMPLETE, "temporary files stay: " + FailureMessage.of(e));
         }
         directory = WorkDirectory.create(context, source, "save", name);
         return directory;

@@ -3,12 +3,12 @@ package io.skep.swarm.network.rules;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.HostEngines;
@@ -57,7 +57,8 @@ record AttachedContainer(String name, String host, boolean connectedLater) {
         try {
             return HostEngines.reader(context, host).find(ApiPath.to("/containers", id, "json"));
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "a container on " + host.label() + " was not inspected: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "a container on " + host.label() + " was not inspected: " + FailureMessage.of(e));
             return Optional.empty();
         }
     }

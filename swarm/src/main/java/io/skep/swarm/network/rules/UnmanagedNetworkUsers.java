@@ -4,6 +4,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
@@ -11,7 +12,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectOutputs;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -61,7 +61,7 @@ public final class UnmanagedNetworkUsers implements PlanCheck {
     private static Optional<UsersByNetwork> findUsers(ReadContext context, List<Change> changes)
             throws InterruptedException {
         List<Address> networks = changes.stream()
-                .filter(change -> change instanceof Change.Replace || change instanceof Change.Delete)
+                .filter(Change::destroys)
                 .map(Change::address)
                 .filter(address -> address.is(Kinds.NETWORK))
                 .toList();
@@ -81,7 +81,7 @@ public final class UnmanagedNetworkUsers implements PlanCheck {
             Diagnostic warning = ClusterWarnings.SWARM_NOT_CHECKED.about(
                     networks,
                     "This plan replaces or removes " + Wording.list(networks, MAX_LISTED)
-                            + ", whose users outside the topology could not be read: " + ErrorText.of(e) + ".");
+                            + ", whose users outside the topology could not be read: " + FailureMessage.of(e) + ".");
             return Optional.of(new UsersByNetwork(new TreeMap<>(), Optional.of(warning)));
         }
     }

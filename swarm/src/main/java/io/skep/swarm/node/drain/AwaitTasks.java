@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -16,7 +17,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -142,7 +142,7 @@ public record AwaitTasks(Address address, Entries services) implements ClusterSt
         } catch (RemoteException e) {
             // Another attempt would only wait as long again.
             throw e.retryable()
-                    ? new RemoteException(ErrorText.of(e) + ". No further node is replaced", false, e)
+                    ? new RemoteException(FailureMessage.of(e) + ". No further node is replaced", false, e)
                             .advising(NextStep.manual("Fix " + address.label() + " or that service."))
                     : e;
         }

@@ -133,8 +133,7 @@ public record CheckUpgraded(Address address, String observe) implements ClusterS
      */
     private Optional<String> findProblem(ApplyContext context, String id, EndedTasks endedTasks)
             throws RemoteException, InterruptedException {
-        List<SwarmTask> nodeTasks =
-                Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, id));
+        List<SwarmTask> nodeTasks = Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, id));
         Optional<PreDrainSnapshot> snapshot = PreDrainSnapshot.fromOutputs(context.outputs(address));
         for (SwarmTask task : nodeTasks) {
             boolean shouldRun = task.shouldRun() && !wasDegraded(snapshot, task.serviceId());

@@ -64,8 +64,7 @@ public record SnapshotServices(Address address) implements ClusterStep, Step.Har
                 .forEach(service -> context.warnNow(
                         WORKLOAD_DISRUPTED,
                         "service " + service.describe() + " even before " + address.label() + " is drained"));
-        List<SwarmTask> tasks =
-                Managers.execute(context, manager -> SwarmTask.onNode(manager, id));
+        List<SwarmTask> tasks = Managers.execute(context, manager -> SwarmTask.onNode(manager, id));
         return PreDrainSnapshot.of(
                         id,
                         availability,

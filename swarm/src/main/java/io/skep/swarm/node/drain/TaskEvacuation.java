@@ -3,12 +3,12 @@ package io.skep.swarm.node.drain;
 import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.OwnerLabels;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
@@ -309,7 +309,8 @@ public record TaskEvacuation(Address address, String surge, TaskEvacuation.Drain
                         ReplicaWaiter::describe);
             } catch (RemoteException e) {
                 throw e.retryable()
-                        ? new RemoteException(ErrorText.of(e) + drainReason.timeoutAdvice, /* retryable= */ false, e)
+                        ? new RemoteException(
+                                FailureMessage.of(e) + drainReason.timeoutAdvice, /* retryable= */ false, e)
                         : e;
             }
         }

@@ -62,8 +62,7 @@ public record LeaveSwarm(
         // The host may have joined again outside skep. Only the node that the state knows is made to leave.
         Optional<String> storedId = NodeDocument.storedId(context, address);
         boolean idDiffers = storedId.filter(before.get().nodeId()::equals).isEmpty();
-        boolean mayBeSameNode =
-                before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context);
+        boolean mayBeSameNode = before.get().isNodeIdUnknown() && storedId.isPresent() && isOutOfContact(context);
         if (idDiffers && !mayBeSameNode) {
             context.progress(address.label() + " is now a different node, so it is left unchanged");
             return Entries.NONE;

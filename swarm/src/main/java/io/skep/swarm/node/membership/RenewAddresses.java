@@ -3,6 +3,7 @@ package io.skep.swarm.node.membership;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
@@ -12,7 +13,6 @@ import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
@@ -152,7 +152,7 @@ public record RenewAddresses(Address address) implements Step {
                 AddressRedirect.removeAll(context.connect(host));
             } catch (RemoteException e) {
                 context.progress(host.label() + ": an iptables redirect for a manager's previous address may remain: "
-                        + ErrorText.of(e));
+                        + FailureMessage.of(e));
             }
         }
     }

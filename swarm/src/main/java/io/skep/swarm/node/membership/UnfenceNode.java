@@ -44,8 +44,7 @@ public record UnfenceNode(Address address) implements ClusterStep, Step.Harmless
 
     private static List<SwarmTask> oldTasks(ApplyContext context, String nodeId)
             throws RemoteException, InterruptedException {
-        return Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, nodeId))
-                .stream()
+        return Managers.executeOnce(context, manager -> SwarmTask.onNode(manager, nodeId)).stream()
                 .filter(task -> task.isRunning() && !task.shouldRun())
                 .toList();
     }

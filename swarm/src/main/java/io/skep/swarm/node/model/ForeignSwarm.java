@@ -3,13 +3,13 @@ package io.skep.swarm.node.model;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.diff.ForeignObjects;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.HostOutputs;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.OwningWorkspace;
@@ -109,7 +109,7 @@ public final class ForeignSwarm {
                 try {
                     return labeledOwner(context, Membership.of(HostEngines.reader(context, host)));
                 } catch (RemoteException e) {
-                    context.progress(host.label() + " did not say who owns its swarm: " + ErrorText.of(e));
+                    context.progress(host.label() + " did not say who owns its swarm: " + FailureMessage.of(e));
                 }
             }
         }

@@ -79,9 +79,7 @@ final class ProvidedMachineTurns {
     }
 
     private boolean isDestroyed(ProvidedMachine machine) {
-        return machine.resources().stream()
-                .map(context::change)
-                .anyMatch(change -> change instanceof Change.Delete || change instanceof Change.Replace);
+        return machine.resources().stream().map(context::change).anyMatch(Change::destroys);
     }
 
     private List<Node> firstSteps(ProvidedMachine vm) {
@@ -187,7 +185,7 @@ final class ProvidedMachineTurns {
         }
         for (Address dependency : dependencies(vm, _ -> true)) {
             Change change = context.change(dependency);
-            boolean isDestroyed = change instanceof Change.Replace || change instanceof Change.Delete;
+            boolean isDestroyed = change.destroys();
             boolean changesUnderTasks = change instanceof Change.Update || (isDestroyed && !isDrained);
             if (changesUnderTasks && isInfrastructure(dependency)) {
                 exposedTo.computeIfAbsent(dependency, _ -> new TreeSet<>()).add(hostOf(vm));

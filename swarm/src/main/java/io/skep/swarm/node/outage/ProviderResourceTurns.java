@@ -87,7 +87,7 @@ final class ProviderResourceTurns {
     }
 
     private boolean isDestroyed(Address host) {
-        return context.change(host) instanceof Change.Replace || context.change(host) instanceof Change.Delete;
+        return context.change(host).destroys();
     }
 
     /** Returns whether a host's node stays in service throughout the apply. */

@@ -3,13 +3,13 @@ package io.skep.swarm.service.database;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
@@ -77,7 +77,7 @@ public final class DatabaseGuard {
                 HostEngines.api(context, host).pull(reference, auth);
             }
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the version of the database's image was not read: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the version of the database's image was not read: " + FailureMessage.of(e));
         }
     }
 }

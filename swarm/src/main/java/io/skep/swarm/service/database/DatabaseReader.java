@@ -4,12 +4,12 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObservedValues;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -137,7 +137,7 @@ record DatabaseReader(ReadContext context, EngineReader manager) {
         try {
             return DataDirectory.read(context, host, storage);
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the version of a database's files was not read: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the version of a database's files was not read: " + FailureMessage.of(e));
             return DataDirectory.UNKNOWN;
         }
     }
@@ -179,7 +179,8 @@ record DatabaseReader(ReadContext context, EngineReader manager) {
                     return stated;
                 }
             } catch (RemoteException e) {
-                context.warnNow(CHECK_SKIPPED, "the version of a database's image was not read: " + ErrorText.of(e));
+                context.warnNow(
+                        CHECK_SKIPPED, "the version of a database's image was not read: " + FailureMessage.of(e));
             }
         }
         return Optional.empty();

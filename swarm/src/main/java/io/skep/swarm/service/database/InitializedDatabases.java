@@ -6,6 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -15,7 +16,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
@@ -70,7 +70,8 @@ public final class InitializedDatabases implements PlanCheck {
                             .ifPresent(found::add);
                 } catch (RemoteException e) {
                     context.warnNow(
-                            CHECK_SKIPPED, "the files of " + change.address() + " were not read: " + ErrorText.of(e));
+                            CHECK_SKIPPED,
+                            "the files of " + change.address() + " were not read: " + FailureMessage.of(e));
                 }
             }
         }

@@ -6,6 +6,7 @@ import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.failure.NextStep;
@@ -17,7 +18,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Parts;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -128,7 +128,7 @@ public final class HeldReleases implements PlannedImplication {
                 return held;
             }
         } catch (RemoteException e) {
-            services.forEach(service -> draft.report(service, unreadable(release.subject(), ErrorText.of(e))));
+            services.forEach(service -> draft.report(service, unreadable(release.subject(), FailureMessage.of(e))));
             return List.of();
         }
         // The plan may be the one that repairs the managers.

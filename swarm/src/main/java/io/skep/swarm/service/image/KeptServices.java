@@ -2,6 +2,7 @@ package io.skep.swarm.service.image;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.SpecReader;
@@ -12,7 +13,6 @@ import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageKeeper;
@@ -130,7 +130,7 @@ public record KeptServices(Map<String, String> services, Entries registryAuth) {
                     throw e;
                 }
                 failures.add(new RemoteException(
-                                node.label() + " cannot keep the image of " + address + ": " + ErrorText.of(e),
+                                node.label() + " cannot keep the image of " + address + ": " + FailureMessage.of(e),
                                 /* retryable= */ false)
                         .advising(e.nextSteps()));
             }

@@ -15,6 +15,7 @@ import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.rehearsal.CopyContext;
 import io.skep.plans.rehearsal.Rehearsable;
 import io.skep.plans.remote.RemoteException;
@@ -29,7 +30,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageKeeper;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.build.NodeBuilds;
@@ -115,7 +115,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
                     : new Observed.Present(
                             values.with(NodeBuilds.IMAGES, builds.presentOn(context, address)), NodeBuilds.OUTPUTS);
         } catch (RemoteException e) {
-            return new Observed.Unreachable(ErrorText.of(e));
+            return new Observed.Unreachable(FailureMessage.of(e));
         }
     }
 
@@ -253,7 +253,7 @@ public final class NodeImagesType implements ResourceType, Pinning, Diffing, Seq
                 if (builds.isEmpty()) {
                     throw failure;
                 }
-                context.warnNow(ServiceWarnings.IMAGE_NOT_RESOLVED, ErrorText.of(failure));
+                context.warnNow(ServiceWarnings.IMAGE_NOT_RESOLVED, FailureMessage.of(failure));
             }
             return builds.isEmpty() ? Entries.NONE : NodeBuilds.OUTPUTS;
         }

@@ -6,6 +6,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.effect.WithoutEffect;
@@ -19,7 +20,6 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
@@ -143,7 +143,7 @@ public record RenewLogins(Address address, Entries spec) implements ObjectStep, 
             } catch (RemoteException e) {
                 context.warnNow(
                         ServiceWarnings.IMAGE_NOT_RESOLVED,
-                        "service " + name + " keeps its earlier registry login: " + ErrorText.of(e));
+                        "service " + name + " keeps its earlier registry login: " + FailureMessage.of(e));
                 return false;
             }
         });

@@ -6,6 +6,7 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.image.ArchiveLoads;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -13,7 +14,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.warning.ProgressWarnings;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.build.ImagePruner;
@@ -102,7 +102,8 @@ public record SettleImages(Address address, Entries spec) implements ObjectStep,
         FanOut.map(answering, context.parallelism(), node -> {
             if (keeping.contains(node)) {
                 keepOn(context, node)
-                        .forEach(failure -> context.warnNow(ServiceWarnings.IMAGE_NOT_RESOLVED, ErrorText.of(failure)));
+                        .forEach(failure ->
+                                context.warnNow(ServiceWarnings.IMAGE_NOT_RESOLVED, FailureMessage.of(failure)));
             }
             if (releases.isPresent() && (isArchived || NodeBuilds.areOn(context, node))) {
                 pruneOn(context, node, built, isArchived, releases.get());
@@ -141,7 +142,7 @@ public record SettleImages(Address address, Entries spec) implements ObjectStep,
         } catch (RemoteException e) {
             context.warnNow(
                     ProgressWarnings.CLEANUP_INCOMPLETE,
-                    "old images stay on " + node.label() + " until the next rollout: " + ErrorText.of(e));
+                    "old images stay on " + node.label() + " until the next rollout: " + FailureMessage.of(e));
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -14,7 +15,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.engineapi.ListedContainer;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.NodeEngine;
 import io.skep.swarm.service.spec.ServiceSpec;
@@ -93,7 +93,7 @@ public record TaskFiles(String service, Address host, String task, String volume
         } catch (RemoteException e) {
             context.warnNow(
                     CHECK_SKIPPED,
-                    "the anonymous volumes on " + host.label() + " were not searched: " + ErrorText.of(e));
+                    "the anonymous volumes on " + host.label() + " were not searched: " + FailureMessage.of(e));
         }
         try {
             return new Search(assumeWritten(context, host), List.of());

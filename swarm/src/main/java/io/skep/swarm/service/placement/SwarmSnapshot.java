@@ -2,11 +2,11 @@ package io.skep.swarm.service.placement;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.OneOff;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -134,7 +134,7 @@ public record SwarmSnapshot(
                     abandoned,
                     networks,
                     Optional.empty(),
-                    Optional.of(ErrorText.of(e)));
+                    Optional.of(FailureMessage.of(e)));
         }
     }
 

@@ -61,8 +61,7 @@ public final class OldReleases {
         boolean removedAll = true;
         for (ContentKind kind : ContentKind.values()) {
             for (SwarmContent content : SwarmContent.list(manager, kind)) {
-                if (!ids.contains(content.id())
-                        || !content.isLabeledBy(context.ownership())) {
+                if (!ids.contains(content.id()) || !content.isLabeledBy(context.ownership())) {
                     continue;
                 }
                 try {

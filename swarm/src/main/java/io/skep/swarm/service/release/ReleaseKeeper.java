@@ -113,7 +113,8 @@ public record ReleaseKeeper(Map<Address, Leaving> releases) {
     /** Keeps what a stack runs now as the release with this number. */
     static void keep(ReleaseSubject subject, long number, EngineApi manager, EngineReader seen, ApplyContext context)
             throws RemoteException, InterruptedException {
-        Set<String> managed = ObjectNames.dockerNames(context.outputs(Kinds.SERVICE).keySet());
+        Set<String> managed =
+                ObjectNames.dockerNames(context.outputs(Kinds.SERVICE).keySet());
         List<SwarmService> services = new ArrayList<>();
         for (SwarmService service : running(subject, seen)) {
             if (managed.contains(service.name()) && !runsOnce(manager, service)) {

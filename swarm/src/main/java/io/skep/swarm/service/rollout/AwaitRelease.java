@@ -2,12 +2,12 @@ package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.build.FirstImage;
@@ -71,14 +71,14 @@ public record AwaitRelease(Address address, Entries spec) implements ObjectStep,
             return ServiceSpec.of(spec).update().startsFirst() ? failure : withOutcome(failure, failure.outcome());
         } catch (RemoteException e) {
             return new ConvergenceException(
-                    ErrorText.of(failure) + ". It was not rolled back: " + ErrorText.of(e),
+                    FailureMessage.of(failure) + ". It was not rolled back: " + FailureMessage.of(e),
                     failure.outcome(),
                     failure.output());
         }
     }
 
     private static ConvergenceException withOutcome(ConvergenceException failure, String outcome) {
-        return new ConvergenceException(ErrorText.of(failure), outcome, failure.output());
+        return new ConvergenceException(FailureMessage.of(failure), outcome, failure.output());
     }
 
     /** Returns whether a rollback is under way or has completed. */

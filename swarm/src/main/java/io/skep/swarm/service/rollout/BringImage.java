@@ -3,13 +3,13 @@ package io.skep.swarm.service.rollout;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.image.ImageKeeper;
 import io.skep.swarm.image.ImageName;
@@ -97,7 +97,7 @@ public record BringImage(Address address, Entries spec)
         } catch (RemoteException e) {
             context.warnNow(
                     ServiceWarnings.IMAGE_NOT_RESOLVED,
-                    "a prune can remove " + build.brief() + " from " + node.label() + ": " + ErrorText.of(e));
+                    "a prune can remove " + build.brief() + " from " + node.label() + ": " + FailureMessage.of(e));
         }
         return node;
     }

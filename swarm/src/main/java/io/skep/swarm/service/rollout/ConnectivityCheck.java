@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.ReadOnlyConnection;
@@ -11,7 +12,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.retry.Backoff;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
@@ -108,7 +108,8 @@ final class ConnectivityCheck {
                 }
             } catch (RemoteException e) {
                 context.warnNow(
-                        CHECK_SKIPPED, "could not check whether " + host.label() + " has ip_vs: " + ErrorText.of(e));
+                        CHECK_SKIPPED,
+                        "could not check whether " + host.label() + " has ip_vs: " + FailureMessage.of(e));
             }
         }
     }
@@ -136,7 +137,7 @@ final class ConnectivityCheck {
             context.warnNow(
                     CHECK_SKIPPED,
                     "could not check port " + formatPublishedPort(port) + " on " + host.label() + ": "
-                            + ErrorText.of(e));
+                            + FailureMessage.of(e));
         }
     }
 

@@ -5,6 +5,7 @@ import static io.skep.plans.warning.ProgressWarnings.WORKLOAD_DISRUPTED;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
@@ -13,7 +14,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.KeptRelease;
 import io.skep.swarm.engineapi.document.ObjectStep;
 import io.skep.swarm.engineapi.document.OneShot;
@@ -118,7 +118,8 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount, hasKeptRelease).toStep();
             });
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + FailureMessage.of(e));
             return NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now.");
         }
     }

@@ -4,12 +4,12 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 import static io.skep.plans.warning.ProgressWarnings.NETWORK_PROBLEM;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.Backoff;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.NodeOutputs;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,7 @@ final class DnsProbe {
         } catch (RemoteException e) {
             context.warnNow(
                     CHECK_SKIPPED,
-                    "could not check DNS resolution of " + name + " on " + hostName + ": " + ErrorText.of(e));
+                    "could not check DNS resolution of " + name + " on " + hostName + ": " + FailureMessage.of(e));
         }
     }
 

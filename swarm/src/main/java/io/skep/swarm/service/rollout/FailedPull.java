@@ -1,11 +1,11 @@
 package io.skep.swarm.service.rollout;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ServiceMode;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -115,7 +115,7 @@ public record FailedPull(SwarmTask task) {
                     .map(answer -> explanation(subject + ": " + answer, answer))
                     .orElseGet(() -> explanation(subject + ", and its engine's log does not say why", NO_IMAGE));
         } catch (RemoteException e) {
-            return explanation(subject + ", and its engine's log cannot be read: " + ErrorText.of(e), NO_IMAGE);
+            return explanation(subject + ", and its engine's log cannot be read: " + FailureMessage.of(e), NO_IMAGE);
         }
     }
 

@@ -3,12 +3,12 @@ package io.skep.swarm.service.rollout;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.OneShot;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -58,7 +58,8 @@ public final class FirstRun {
                     .forEach(line -> context.note("| " + line));
         } catch (RemoteException failure) {
             context.warnNow(
-                    CHECK_SKIPPED, "the logs of " + service.name() + " could not be read: " + ErrorText.of(failure));
+                    CHECK_SKIPPED,
+                    "the logs of " + service.name() + " could not be read: " + FailureMessage.of(failure));
         }
         scaleToZero(context, service);
     }

@@ -3,10 +3,10 @@ package io.skep.swarm.service.rollout;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.manager.HostEngines;
@@ -44,7 +44,8 @@ record ImageVolumeCheck(ApplyContext context, Address address, Entries desired) 
                     .forEach(path -> context.warn(ImageVolumes.warning(address, address.toString(), desired, path)
                             .withoutRefusal()));
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the volumes that the image declares were not checked: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the volumes that the image declares were not checked: " + FailureMessage.of(e));
         }
     }
 }

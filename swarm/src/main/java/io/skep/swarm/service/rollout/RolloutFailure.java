@@ -3,10 +3,10 @@ package io.skep.swarm.service.rollout;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
@@ -61,7 +61,7 @@ public final class RolloutFailure {
             List<String> output = Managers.executeOnce(context, manager -> lastFailedTaskOutput(manager, name));
             return new ConvergenceException(output.isEmpty() ? reason : reason + logsHint, status.outcome(), output);
         } catch (RemoteException failure) {
-            context.warnNow(CHECK_SKIPPED, "the logs of " + name + " could not be read: " + ErrorText.of(failure));
+            context.warnNow(CHECK_SKIPPED, "the logs of " + name + " could not be read: " + FailureMessage.of(failure));
             return new ConvergenceException(reason + logsHint, status.outcome());
         }
     }

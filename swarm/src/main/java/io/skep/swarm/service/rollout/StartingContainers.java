@@ -3,10 +3,10 @@ package io.skep.swarm.service.rollout;
 import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.engineapi.document.TaskTemplate;
 import io.skep.swarm.manager.HostEngines;
@@ -38,7 +38,7 @@ final class StartingContainers {
                     .map(container -> TaskTemplate.timeToHealthy(container.at("/Config/Healthcheck")))
                     .orElse(Duration.ZERO);
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the start period of the image was not read: " + ErrorText.of(e));
+            context.warnNow(CHECK_SKIPPED, "the start period of the image was not read: " + FailureMessage.of(e));
             return Duration.ZERO;
         }
     }

@@ -7,7 +7,6 @@ import io.skep.plans.order.NeedRule;
 import io.skep.plans.order.RequiredOrder;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -43,8 +42,9 @@ public final class DistinctPorts implements NeedRule {
         for (Address service : context.desiredAddresses(Kinds.SERVICE)) {
             boolean isCreatedOrUpdated = !createOrUpdateSteps(order, service).isEmpty();
             // A service that the plan leaves alone, for example because of -target, keeps the ports that it has now.
-            Entries valuesAfterApply =
-                    isCreatedOrUpdated ? context.spec(service).orElse(Entries.NONE) : observedValues(context, service);
+            Entries valuesAfterApply = isCreatedOrUpdated
+                    ? context.spec(service).orElse(Entries.NONE)
+                    : context.observed(service).valuesOrNone();
             for (PortClaim claim : claims(service, valuesAfterApply)) {
                 List<PortClaim> others = claimsByPort.computeIfAbsent(claim.port(), _ -> new ArrayList<>());
                 // A conflict between two unchanged services is tolerated, because this plan does not cause it.
@@ -72,7 +72,7 @@ public final class DistinctPorts implements NeedRule {
         for (Node releasingStep : order.steps()) {
             Address service = releasingStep.step().address();
             if (releasingStep.removesService() || releasingStep.step() instanceof UpdateService) {
-                for (PortClaim held : claims(service, observedValues(context, service))) {
+                for (PortClaim held : claims(service, context.observed(service).valuesOrNone())) {
                     for (Node claimingStep : claimingSteps(order, held, claimsByPort)) {
                         if (!order.require(/* later= */ claimingStep, /* earlier= */ releasingStep)) {
                             errors.add(portInUseError(
@@ -91,10 +91,6 @@ public final class DistinctPorts implements NeedRule {
                 .filter(held::conflictsWith)
                 .flatMap(claim -> createOrUpdateSteps(order, claim.service()).stream())
                 .toList();
-    }
-
-    private static Entries observedValues(PlanContext context, Address service) {
-        return context.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE;
     }
 
     /** Returns the steps that create or update a service, or none if the plan leaves it unchanged. */

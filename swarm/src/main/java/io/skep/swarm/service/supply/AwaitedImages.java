@@ -1,11 +1,11 @@
 package io.skep.swarm.service.supply;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ServiceMode;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
@@ -50,7 +50,7 @@ public final class AwaitedImages {
             } catch (RemoteException e) {
                 context.warnNow(
                         ServiceWarnings.IMAGE_NOT_RESOLVED,
-                        "service " + service.name() + " might not start on this node: " + ErrorText.of(e));
+                        "service " + service.name() + " might not start on this node: " + FailureMessage.of(e));
             }
         }
     }

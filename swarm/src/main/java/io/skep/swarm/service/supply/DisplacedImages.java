@@ -2,6 +2,7 @@ package io.skep.swarm.service.supply;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -9,7 +10,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.Managers;
@@ -60,7 +60,7 @@ public final class DisplacedImages {
         try {
             ImageDelivery.to(context, need, need.nodesAmong(context, others));
         } catch (RemoteException e) {
-            String problem = "service " + service.name() + " might not start elsewhere: " + ErrorText.of(e);
+            String problem = "service " + service.name() + " might not start elsewhere: " + FailureMessage.of(e);
             if (!force
                     && !context.findByOutput(Kinds.SERVICE, SwarmService.ID, service.id())
                             .isEmpty()) {

@@ -1,6 +1,7 @@
 package io.skep.swarm.service.supply;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
@@ -8,7 +9,6 @@ import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
@@ -68,7 +68,7 @@ public record ImageNeed(ImageName image, Placement placement, boolean usesCreden
         } catch (RemoteException e) {
             context.warnNow(
                     ServiceWarnings.IMAGE_NOT_RESOLVED,
-                    "no registry credentials are sent for " + image.text() + ": " + ErrorText.of(e));
+                    "no registry credentials are sent for " + image.text() + ": " + FailureMessage.of(e));
             return RegistryAuth.NONE;
         }
     }

@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ArchiveSource;
 import io.skep.plans.apply.PreloadStatus;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.image.RebuiltTags;
 import io.skep.plans.remote.RemoteException;
@@ -11,7 +12,6 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.RegistryAuth;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.PullFailure;
 import io.skep.swarm.image.Registry;
@@ -131,7 +131,7 @@ public sealed interface ImageSource {
                     throw e;
                 }
                 PullFailure failure = PullFailure.of(
-                        image, e instanceof EngineError refusal ? refusal.engineMessage() : ErrorText.of(e));
+                        image, e instanceof EngineError refusal ? refusal.engineMessage() : FailureMessage.of(e));
                 holders(context)
                         .orElseThrow(() -> failure.toException(node.label()))
                         .copyTo(context, engine);

@@ -2,6 +2,7 @@ package io.skep.swarm.service.supply;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
@@ -12,7 +13,6 @@ import io.skep.plans.warning.ProgressWarnings;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.ImageView;
@@ -47,7 +47,7 @@ public final class OutdatedPulls {
             needed = Stream.concat(ImagePruner.Releases.read(context, manager).images(), planned(context))
                     .toList();
         } catch (RemoteException e) {
-            context.warnNow(ProgressWarnings.CLEANUP_INCOMPLETE, "old images are kept: " + ErrorText.of(e));
+            context.warnNow(ProgressWarnings.CLEANUP_INCOMPLETE, "old images are kept: " + FailureMessage.of(e));
             return;
         }
         List<ImageName> unneeded = pulled.stream()
@@ -92,7 +92,7 @@ public final class OutdatedPulls {
             if (!(e instanceof EngineError refusal && refusal.status() == CONFLICT)) {
                 context.warnNow(
                         ProgressWarnings.CLEANUP_INCOMPLETE,
-                        image.brief() + " stays on " + node.label() + ": " + ErrorText.of(e));
+                        image.brief() + " stays on " + node.label() + ": " + FailureMessage.of(e));
             }
         }
     }

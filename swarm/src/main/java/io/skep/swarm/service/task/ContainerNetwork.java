@@ -1,5 +1,6 @@
 package io.skep.swarm.service.task;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
@@ -7,7 +8,6 @@ import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.remote.Scripts;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public record ContainerNetwork(String host, long pid, List<String> addresses) {
         } catch (IOException e) {
             stream.close();
             throw new RemoteException(
-                    ErrorText.of(e) + ". Check that " + host + " has bash and nsenter", /* retryable= */ false, e);
+                    FailureMessage.of(e) + ". Check that " + host + " has bash and nsenter", /* retryable= */ false, e);
         }
         stream.close();
         return Optional.empty();

@@ -3,7 +3,6 @@ package io.skep.swarm.service.task;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.engineapi.document.TaskTemplate;
@@ -19,8 +18,7 @@ public record DefaultStopTimeout(Duration period) {
     public static Duration of(ApplyContext context) {
         return longest(context.outputs(Kinds.ENGINE).keySet().stream()
                 .flatMap(engine -> Stream.of(
-                        context.plannedSpec(engine),
-                        context.observed(engine) instanceof Observed.Present found ? found.values() : Entries.NONE)));
+                        context.plannedSpec(engine), context.observed(engine).valuesOrNone())));
     }
 
     public static Duration of(PlanContext context) {

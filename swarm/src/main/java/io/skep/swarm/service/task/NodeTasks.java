@@ -1,6 +1,7 @@
 package io.skep.swarm.service.task;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.RemoteException;
@@ -11,7 +12,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.ListedContainer;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.ManagerPoll;
@@ -93,7 +93,7 @@ final class NodeTasks {
                     node.label() + " did not list its containers",
                     () -> HostEngines.reader(context, node).containers(/* all= */ false));
         } catch (RemoteException e) {
-            context.progress("only the managers can tell when the tasks have ended: " + ErrorText.of(e));
+            context.progress("only the managers can tell when the tasks have ended: " + FailureMessage.of(e));
             hostAnswers = false;
             return List.of();
         }

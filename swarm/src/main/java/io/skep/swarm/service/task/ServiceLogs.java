@@ -2,12 +2,12 @@ package io.skep.swarm.service.task;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.MultiplexedStream.Channel;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.NodeOutputs;
@@ -89,12 +89,12 @@ final class ServiceLogs {
                     throw lastDelivered.isEmpty()
                             ? e
                             : new RemoteException(
-                                    "The connection was lost while reading the logs: " + ErrorText.of(e)
+                                    "The connection was lost while reading the logs: " + FailureMessage.of(e)
                                             + ". The output above is incomplete",
                                     true,
                                     e);
                 }
-                recordInterruption(ErrorText.of(e));
+                recordInterruption(FailureMessage.of(e));
             }
             firstAttempt = false;
             clock.pause(RETRY_DELAY);

@@ -59,8 +59,7 @@ public record ServiceLookup(List<SwarmService> services) {
     List<SwarmService> ofStack(String argument) {
         return services.stream()
                 .filter(service -> !service.stack().isEmpty()
-                        && List.of(service.stack(), "stack." + service.stack())
-                                .contains(argument))
+                        && List.of(service.stack(), "stack." + service.stack()).contains(argument))
                 .toList();
     }
 

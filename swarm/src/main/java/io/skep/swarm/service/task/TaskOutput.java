@@ -1,9 +1,9 @@
 package io.skep.swarm.service.task;
 
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineReader;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class TaskOutput {
             if (lines.isEmpty()) {
                 throw failure;
             }
-            lines.add("(the log stream was interrupted: " + ErrorText.of(failure) + ")");
+            lines.add("(the log stream was interrupted: " + FailureMessage.of(failure) + ")");
         }
         parser.finish();
         return List.copyOf(lines);

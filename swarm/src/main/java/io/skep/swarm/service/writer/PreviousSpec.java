@@ -60,7 +60,8 @@ public final class PreviousSpec {
                 && newTasks.stream().anyMatch(task -> !task.nodeId().isEmpty());
         return service.template().constraints().stream()
                 .filter(constraint -> !before.contains(constraint))
-                .filter(constraint -> gates.contains(constraint) || (keepsPin && constraint.startsWith(NodeDocument.HOST_CONSTRAINT)))
+                .filter(constraint ->
+                        gates.contains(constraint) || (keepsPin && constraint.startsWith(NodeDocument.HOST_CONSTRAINT)))
                 .toList();
     }
 

@@ -78,7 +78,8 @@ record ProposedSites(ComposeProject project, List<ServedSite> sites) {
     void requireFreeForProxy(PublicPort port) {
         if (!sites.isEmpty()
                 && port.range().protocol().equals("tcp")
-                && PROXY_PORTS.stream().anyMatch(number -> port.range().published().contains(number))) {
+                && PROXY_PORTS.stream()
+                        .anyMatch(number -> port.range().published().contains(number))) {
             throw new UserError(
                     "The service " + port.service() + " publishes port " + port.text()
                             + ", but the proxy for -site needs 80 and 443. If " + port.service()

@@ -6,6 +6,7 @@ import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -19,7 +20,6 @@ import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.volume.copy.VolumeSnapshots;
 import io.skep.swarm.warning.VolumeWarnings;
 import java.util.ArrayList;
@@ -79,7 +79,8 @@ public final class AbandonedBackups implements PlanCheck {
         try {
             former = goodSnapshots(context, backup, before, mounts);
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the former repository of " + backup + " was not read: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the former repository of " + backup + " was not read: " + FailureMessage.of(e));
             return Optional.empty();
         }
         boolean isSamePlace = isSamePath && hostOf(before).equals(hostOf(after));

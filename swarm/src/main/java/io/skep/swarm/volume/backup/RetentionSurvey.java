@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.effect.Effect;
@@ -17,7 +18,6 @@ import io.skep.plans.schedule.Cron;
 import io.skep.plans.schedule.Retention;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.volume.copy.VolumeOutputs;
 import io.skep.swarm.volume.copy.VolumeSnapshots;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class RetentionSurvey implements Forecast.Surveyed {
                     found.add(
                             read(context, backup, BackupSpec.of(before.values()).retention(), BackupSpec.of(after)));
                 } catch (RemoteException e) {
-                    context.warnNow(CHECK_SKIPPED, backup + ": " + ErrorText.of(e));
+                    context.warnNow(CHECK_SKIPPED, backup + ": " + FailureMessage.of(e));
                 }
             }
         }

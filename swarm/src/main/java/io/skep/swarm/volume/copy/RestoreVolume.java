@@ -6,6 +6,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.Step;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
@@ -21,7 +22,6 @@ import io.skep.plans.schedule.SnapshotListing;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.supply.ImageDelivery;
 import java.nio.charset.StandardCharsets;
@@ -251,7 +251,7 @@ public record RestoreVolume(Address address, Address host, Entries backup, Strin
         } catch (RemoteException e) {
             context.warnNow(
                     WORKLOAD_DISRUPTED,
-                    "the services of " + former + " stay down until the next apply: " + ErrorText.of(e));
+                    "the services of " + former + " stay down until the next apply: " + FailureMessage.of(e));
         }
     }
 

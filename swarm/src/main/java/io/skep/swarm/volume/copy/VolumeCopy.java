@@ -4,6 +4,7 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.Effect;
 import io.skep.plans.effect.RequiresEffect;
 import io.skep.plans.remote.Command;
@@ -13,7 +14,6 @@ import io.skep.plans.remote.Scripts;
 import io.skep.plans.resource.Address;
 import io.skep.plans.retry.TimeLimits;
 import io.skep.plans.schedule.BackupSpec;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ public record VolumeCopy(Address host, String root, String name) {
             return Optional.of(Answer.of(output.lines()));
         } catch (RemoteException e) {
             context.warnNow(
-                    CHECK_SKIPPED, host.label() + " was not searched for the services' data: " + ErrorText.of(e));
+                    CHECK_SKIPPED, host.label() + " was not searched for the services' data: " + FailureMessage.of(e));
             return Optional.empty();
         }
     }

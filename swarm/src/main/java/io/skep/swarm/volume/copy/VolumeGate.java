@@ -8,7 +8,6 @@ import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.schedule.Snapshot;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value.Entries;
@@ -291,8 +290,7 @@ public final class VolumeGate {
             Address address = context.findByOutput(Kinds.SERVICE, SwarmService.ID, service.id()).stream()
                     .findFirst()
                     .orElseGet(() -> Address.of(Kinds.SERVICE, service.name()));
-            Entries values =
-                    context.observed(address) instanceof Observed.Present present ? present.values() : Entries.NONE;
+            Entries values = context.observed(address).valuesOrNone();
             new ConvergeService(
                             address,
                             ServiceDocument.read(service.json(), Entries.NONE, Map.of(), Map.of())

@@ -1,11 +1,11 @@
 package io.skep.swarm.volume.copy;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.swarm.engineapi.document.ErrorText;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,7 +100,7 @@ public record VolumeLocation(
             VolumeCopy copy = VolumeCopy.on(context, host, name);
             answers.put(copy, copy.read(context));
         } catch (RemoteException e) {
-            failures.put(host, ErrorText.of(e));
+            failures.put(host, FailureMessage.of(e));
         }
     }
 

@@ -3,6 +3,7 @@ package io.skep.swarm.volume.copy;
 import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.effect.WithoutEffect;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.ConvergenceException;
@@ -11,7 +12,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.supply.ImageDelivery;
@@ -177,7 +177,7 @@ public final class VolumeMove {
             try {
                 target.erase(context);
             } catch (RemoteException e) {
-                context.warnNow(CLEANUP_INCOMPLETE, "an unused copy may be left: " + ErrorText.of(e));
+                context.warnNow(CLEANUP_INCOMPLETE, "an unused copy may be left: " + FailureMessage.of(e));
             }
         }
     }
@@ -244,7 +244,7 @@ public final class VolumeMove {
                     }
                 }
             } catch (RemoteException e) {
-                context.progress("skipped the search for partial copies: " + ErrorText.of(e));
+                context.progress("skipped the search for partial copies: " + FailureMessage.of(e));
             }
         }
     }
@@ -258,7 +258,7 @@ public final class VolumeMove {
             try {
                 old.retire(context);
             } catch (RemoteException e) {
-                context.warnNow(CLEANUP_INCOMPLETE, "an old copy keeps its name: " + ErrorText.of(e));
+                context.warnNow(CLEANUP_INCOMPLETE, "an old copy keeps its name: " + FailureMessage.of(e));
             }
         }
     }

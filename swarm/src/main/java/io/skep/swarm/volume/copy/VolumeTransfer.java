@@ -4,13 +4,13 @@ import static io.skep.plans.warning.ProgressWarnings.CLEANUP_INCOMPLETE;
 
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.concurrent.FanOut;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Wording;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.NodeOutputs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -116,7 +116,8 @@ final class VolumeTransfer {
                 copy.run(context, "close");
             } catch (RemoteException e) {
                 context.warnNow(
-                        CLEANUP_INCOMPLETE, "a partial copy or a key of the transfer may be left: " + ErrorText.of(e));
+                        CLEANUP_INCOMPLETE,
+                        "a partial copy or a key of the transfer may be left: " + FailureMessage.of(e));
             }
         }
     }

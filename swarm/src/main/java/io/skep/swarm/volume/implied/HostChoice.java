@@ -5,12 +5,12 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.NodeView;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.image.ImageName;
@@ -86,7 +86,7 @@ final class HostChoice {
                 swarm = Optional.of(swarm.orElseThrow().withTasks(manager.engine()));
             }
         } catch (RemoteException e) {
-            reads.warnNow(CHECK_SKIPPED, "the swarm's tasks were not read: " + ErrorText.of(e));
+            reads.warnNow(CHECK_SKIPPED, "the swarm's tasks were not read: " + FailureMessage.of(e));
         }
     }
 
@@ -258,7 +258,7 @@ final class HostChoice {
         } catch (RemoteException e) {
             reads.warnNow(
                     CHECK_SKIPPED,
-                    "image " + image + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
+                    "image " + image + " was not looked for on " + host.label() + ": " + FailureMessage.of(e));
             return false;
         }
     }

@@ -5,13 +5,13 @@ import static io.skep.plans.warning.ProgressWarnings.CHECK_SKIPPED;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Reachability;
 import io.skep.swarm.engineapi.ApiPath;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.service.placement.LocalVolumes;
 import io.skep.swarm.volume.copy.OldCopy;
@@ -100,7 +100,7 @@ record VolumeSearch(PlannedImplication.Draft draft, List<Address> nodes) {
         } catch (RemoteException e) {
             reads.warnNow(
                     CHECK_SKIPPED,
-                    "volume " + name + " was not looked for on " + host.label() + ": " + ErrorText.of(e));
+                    "volume " + name + " was not looked for on " + host.label() + ": " + FailureMessage.of(e));
             return new Reply(host, Optional.empty(), false);
         }
     }

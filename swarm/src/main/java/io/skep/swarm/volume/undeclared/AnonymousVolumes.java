@@ -7,6 +7,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -15,7 +16,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.KnownImageVolumes;
 import io.skep.swarm.manager.HostEngines;
@@ -144,7 +144,8 @@ public final class AnonymousVolumes implements PlanCheck {
                 paths = ImageVolumes.read(manager.get().engine(), image);
             }
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the volumes that an image declares were not checked: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the volumes that an image declares were not checked: " + FailureMessage.of(e));
         }
         return paths.orElseGet(() -> KnownImageVolumes.of(image));
     }

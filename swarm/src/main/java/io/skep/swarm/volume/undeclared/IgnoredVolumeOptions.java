@@ -7,6 +7,7 @@ import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.core.model.order.PlanCheck;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.core.survey.SurveyScope;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
@@ -16,7 +17,6 @@ import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.Wording;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.SwarmVolume;
 import io.skep.swarm.impact.HostSurvey;
 import io.skep.swarm.impact.PlannedSwarm;
@@ -157,7 +157,8 @@ public final class IgnoredVolumeOptions implements PlanCheck {
         try {
             return new VolumesOfHost(host, SwarmVolume.listAll(HostEngines.reader(context, host)));
         } catch (RemoteException e) {
-            context.warnNow(CHECK_SKIPPED, "the volumes on " + host.label() + " were not listed: " + ErrorText.of(e));
+            context.warnNow(
+                    CHECK_SKIPPED, "the volumes on " + host.label() + " were not listed: " + FailureMessage.of(e));
             return new VolumesOfHost(host, List.of());
         }
     }

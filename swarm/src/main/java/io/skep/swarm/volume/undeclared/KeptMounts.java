@@ -10,7 +10,6 @@ import io.skep.plans.core.state.State;
 import io.skep.plans.core.survey.PlannedImplication;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Kinds;
-import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.PlannedSwarm;
@@ -77,8 +76,7 @@ public final class KeptMounts implements PlannedImplication {
     }
 
     private static KeptVolumes observed(ReadContext reads, Address service) {
-        return KeptVolumes.in(
-                reads.observed(service) instanceof Observed.Present present ? present.values() : Entries.NONE);
+        return KeptVolumes.in(reads.observed(service).valuesOrNone());
     }
 
     private static KeptVolumes stored(SortedMap<Address, ResourceState> state, Address service) {

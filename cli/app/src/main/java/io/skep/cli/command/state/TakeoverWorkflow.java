@@ -85,7 +85,9 @@ record TakeoverWorkflow(
         TerraformState source = read(location, terraform);
         terraform.requireCurrent(source);
         if (!source.withSecrets().isEmpty()
-                && !BackendConfig.current(skep, session.variableInputs()).encryption().isEnabled()) {
+                && !BackendConfig.current(skep, session.variableInputs())
+                        .encryption()
+                        .isEnabled()) {
             return refuse(List.of(ProviderType.encryptionRequired(Wording.list(source.withSecrets(), MAX_LISTED))));
         }
         try (PendingFiles files = new PendingFiles(skep.directory(), session.dataDirectory())) {

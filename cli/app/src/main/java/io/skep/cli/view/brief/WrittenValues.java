@@ -11,8 +11,8 @@ import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.OpaqueValues;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.NodeDocument;
 import java.util.ArrayList;
@@ -74,7 +74,8 @@ record WrittenValues(ResourceTypes types) {
             Optional<Nested> block = schema.block(name);
             Value byDefault =
                     schema.attribute(name).map(Attribute::defaultValue).orElse(Value.NOTHING);
-            boolean isDefault = value.equals(byDefault) || (ValueLayout.isEmpty(value) && ValueLayout.isEmpty(byDefault));
+            boolean isDefault =
+                    value.equals(byDefault) || (ValueLayout.isEmpty(value) && ValueLayout.isEmpty(byDefault));
             if (block.isPresent() && value instanceof Entries fields) {
                 // A block counts even if it is empty, as "tls {}" does.
                 written.put(name, withoutDefaults(fields, block.get().schema()));
@@ -130,7 +131,8 @@ record WrittenValues(ResourceTypes types) {
             GENERIC_DEFAULTS.entries().forEach(given::remove);
             settings = new Entries(given);
         }
-        return named.with("access", Value.NOTHING).with("settings", ValueLayout.isEmpty(settings) ? Value.NOTHING : settings);
+        return named.with("access", Value.NOTHING)
+                .with("settings", ValueLayout.isEmpty(settings) ? Value.NOTHING : settings);
     }
 
     private static boolean isMapOrUnset(Value value) {

@@ -89,8 +89,7 @@ public final class ReleaseNames {
     }
 
     private static JsonWriter.Fields json(StackRelease each) {
-        return json(each.subject(), each.release())
-                .with("state", each.standing());
+        return json(each.subject(), each.release()).with("state", each.standing());
     }
 
     private static JsonWriter.Fields json(ReleaseSubject subject) {

@@ -210,8 +210,7 @@ public final class JsonProgress implements ProgressDisplay {
     }
 
     private static JsonWriter.Fields levelFields(ProgressLine line) {
-        JsonWriter.Fields fields =
-                JsonWriter.object().with("level", line.level());
+        JsonWriter.Fields fields = JsonWriter.object().with("level", line.level());
         line.tag().ifPresent(tag -> fields.with("warning_id", tag.id()));
         return fields;
     }

@@ -4,6 +4,7 @@ import io.skep.cli.warning.WarningSelection;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.concurrent.FanOut;
 import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.runtime.FailureMessage;
 import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -13,7 +14,6 @@ import io.skep.plans.warning.WarningType;
 import io.skep.provision.problem.Problem;
 import io.skep.provision.problem.Problem.Subject;
 import io.skep.provision.problem.Problem.SubjectKind;
-import io.skep.swarm.engineapi.document.ErrorText;
 import io.skep.swarm.engineapi.document.ObjectNames;
 import io.skep.swarm.impact.HostContents;
 import io.skep.swarm.service.mount.LocalVolumeSpec;
@@ -87,7 +87,7 @@ public record SharedData(State state, ReadContext context, WarningSelection sele
                     "volume",
                     Subject.of(SubjectKind.HOST, host.label()),
                     "its containers could not be listed",
-                    ErrorText.of(e),
+                    FailureMessage.of(e),
                     Problem.manual("Check the connection to " + host.label() + ".")));
         }
     }

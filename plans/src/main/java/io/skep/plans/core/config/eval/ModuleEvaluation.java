@@ -227,7 +227,8 @@ final class ModuleEvaluation {
 
     /** Returns where the resource blocks of this module and its descendants are written. */
     Stream<SourceRange> blockRanges() {
-        Stream<SourceRange> own = allBlocks().stream().map(block -> block.block().range());
+        Stream<SourceRange> own =
+                allBlocks().stream().map(block -> block.block().range());
         return Stream.concat(own, modules.values().stream().flatMap(ModuleCalls::blockRanges));
     }
 

@@ -309,7 +309,8 @@ public final class TypeConversion {
         List<Value> input = Conversions.toList(value)
                 .filter(items -> items.size() == elements.size())
                 .orElseThrow(() -> typeMismatch(value, type, path));
-        return Parts.mapItems(input, (index, item) -> convertValue(item, elements.get(index), path + "[" + index + "]"));
+        return Parts.mapItems(
+                input, (index, item) -> convertValue(item, elements.get(index), path + "[" + index + "]"));
     }
 
     private Value convertObject(Value value, TypeConstraint.ObjectOf type, String path) {

@@ -263,10 +263,12 @@ public final class TargetSelection {
     /** Selects everything but the excluded resources. Their dependencies may still be updated, but not destroyed. */
     private SortedSet<Address> allExcept(Collection<Address> excluded) {
         TreeSet<Address> selected = new TreeSet<>(allAddresses);
-        selected.removeAll(Traversal.from(excluded, address -> Stream.concat(
-                        dependents.getOrDefault(address, new TreeSet<>()).stream(),
-                        inputs.state().dependencies(address).stream().filter(this::isRemoved))
-                .toList()));
+        selected.removeAll(Traversal.from(
+                excluded,
+                address -> Stream.concat(
+                                dependents.getOrDefault(address, new TreeSet<>()).stream(),
+                                inputs.state().dependencies(address).stream().filter(this::isRemoved))
+                        .toList()));
         return selected;
     }
 

@@ -38,8 +38,13 @@ final class StringFunctions {
                     .param(TEXT, "str")
                     .implementedBy(args -> new Text(args.text(0).replaceAll("[\\r\\n]+\\z", ""))),
             Function.named("indent").param(INTEGER, "spaces").param(TEXT, "str").implementedBy(StringFunctions::indent),
-            Function.named("trimspace").param(TEXT, "str").implementedBy(args -> trim(args.text(0), StringFunctions::isSpace)),
-            Function.named("trim").param(TEXT, "str").param(TEXT, "cutset").implementedBy(args -> trim(args.text(0), c -> args.text(1).indexOf(c) >= 0)),
+            Function.named("trimspace")
+                    .param(TEXT, "str")
+                    .implementedBy(args -> trim(args.text(0), StringFunctions::isSpace)),
+            Function.named("trim")
+                    .param(TEXT, "str")
+                    .param(TEXT, "cutset")
+                    .implementedBy(args -> trim(args.text(0), c -> args.text(1).indexOf(c) >= 0)),
             Function.named("trimprefix")
                     .param(TEXT, "str")
                     .param(TEXT, "prefix")
