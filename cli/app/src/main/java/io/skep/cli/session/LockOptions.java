@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** The options that control state locking. */
 public final class LockOptions {
-    private static final Pattern DURATION = Pattern.compile("(\\d+h)?(\\d+m)?(\\d+s)?");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,6}h)?(\\d{1,9}m)?(\\d{1,9}s)?");
 
     @Option(
             names = "--lock",

@@ -22,8 +22,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An engine's spec or observed values, with the schema of its settings. Reveals secrets, so steps store the {@link
- * Entries} instead.
+ * A typed view of an engine's spec or observed values, with the attributes' names, their schema, and the rules by which two specs
+ * are merged and compared. The view holds sensitive values in clear, so steps store the {@link Entries} instead. Some attributes
+ * have two components: the whole value, which is sent to the host, and the parts that skep itself reads.
  *
  * @param source where the engine comes from; if empty, an existing engine is accepted wherever it came from
  * @param bundle the raw {@code bundle} block; {@link #bundled} reads its fields
@@ -67,9 +68,12 @@ public record EngineSpec(
     public static final String OPTIONS = "options";
     public static final String ROOTLESS = "rootless";
 
+    /** The attribute of an {@code engine} block that names a profile: settings that several engines share. */
     public static final String PROFILE = "profile";
+
     public static final String RUNNING = "running";
-    /** The attribute that is observed as false if the spec has a version, and the engine's package is not held at it. */
+
+    /** The attribute that tells whether the packages are held at the spec's version. Only false is observed. */
     public static final String HELD = "held";
 
     /**
@@ -99,14 +103,20 @@ public record EngineSpec(
     public static final String KEY_TYPE = "key_type";
     public static final String VALID = "valid";
     public static final String PEER = "peer";
+
+    /** The field that skep adds to {@code tls}, so that a new value of {@code rotate} changes the engine. */
     public static final String ROTATION = "rotation";
+
+    /** The field that skep adds to {@code tls} for the certificate's status, which should be valid. */
     public static final String CERTIFICATE = "certificate";
+
     public static final Value TRUE = Values.bool(true);
 
     /** The attributes that identify the engine's binaries. A change to any of them installs different ones. */
     public static final Set<String> INSTALL_ATTRIBUTES =
             Set.of(VERSION, EngineSource.ATTRIBUTE, EngineSource.ARCHIVE.keyword(), EngineSource.BUNDLE.keyword());
 
+    /** Every other attribute is a setting, which skep writes into the engine's configuration files. */
     private static final Set<String> NON_SETTING_ATTRIBUTES = Set.of(
             VERSION,
             PRELOAD,
@@ -355,13 +365,14 @@ public record EngineSpec(
             if (NON_SETTING_ATTRIBUTES.contains(name)) {
                 return;
             }
-            // Of a map or block, take the keys that are gone. Take any other value whole, if it is
-            // gone.
-            Value remaining = value instanceof Entries inner
-                    ? without(inner, Values.entriesOf(after, name))
-                    : after.get(name) instanceof Nothing ? value : Value.NOTHING;
-            if (!(remaining instanceof Nothing) && !remaining.equals(Entries.NONE)) {
-                removed.put(name, remaining);
+            if (value instanceof Entries map) {
+                Entries removedKeys = Parts.withoutKeys(
+                        map, key -> Values.entriesOf(after, name).entries().containsKey(key));
+                if (!removedKeys.equals(Entries.NONE)) {
+                    removed.put(name, removedKeys);
+                }
+            } else if (after.get(name) instanceof Nothing && !(value instanceof Nothing)) {
+                removed.put(name, value);
             }
         });
         return new Entries(removed);
@@ -372,10 +383,6 @@ public record EngineSpec(
         TreeMap<String, Value> result = new TreeMap<>(defaults.entries());
         overrides.entries().forEach((name, value) -> result.put(name, merge(defaults.get(name), value)));
         return new Entries(result);
-    }
-
-    private static Entries without(Entries all, Entries kept) {
-        return Parts.withoutKeys(all, name -> kept.entries().containsKey(name));
     }
 
     /**

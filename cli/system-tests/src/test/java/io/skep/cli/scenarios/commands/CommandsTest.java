@@ -185,6 +185,7 @@ class CommandsTest extends FakeFleetFixture {
             assertThat(cli.run("plan", "-lock=false").exit()).isZero();
         }
         assertThat(cli.run("plan", "-lock-timeout=5").exit()).isEqualTo(1);
+        assertThat(cli.run("plan", "-lock-timeout=99999999999999999999s").err()).contains("Invalid value");
     }
 
     @Test
