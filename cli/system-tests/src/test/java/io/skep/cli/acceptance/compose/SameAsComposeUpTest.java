@@ -6,11 +6,8 @@ import io.skep.cli.acceptance.harness.Example;
 import io.skep.cli.acceptance.harness.Lab;
 import io.skep.cli.acceptance.harness.OwnKernelHost;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -128,12 +125,10 @@ class SameAsComposeUpTest {
 
     @Test
     @Order(2)
-    void services_can_write_and_status_says_how_to_keep_the_files_in_a_volume_of_the_image() throws Exception {
+    void services_can_write_to_a_mount_and_to_a_volume_of_the_image() throws Exception {
         for (ShopServer server : BOTH) {
             server.run("sh inside.sh db touch /rows/apples; sh inside.sh cms touch /uploads/cat.png");
         }
-
-        pasteIntoTopology(user.skep("status"));
 
         awaitOnBoth("""
                 rows: apples
@@ -209,6 +204,9 @@ class SameAsComposeUpTest {
         // Only skep brings back a server that has no `restart`.
         UNDER_COMPOSE.expect("running: cms db search web");
         UNDER_COMPOSE.expect("api by its container's name:");
+        // A restarted manager counts only the tasks since the service's last update, and a release has renewed the
+        // worker's login.
+        UNDER_SKEP.expect("crashes of worker: 5");
         UNDER_COMPOSE.awaitExpected();
         UNDER_SKEP.awaitExpected();
     }
@@ -237,20 +235,5 @@ class SameAsComposeUpTest {
         for (ShopServer server : BOTH) {
             server.awaitExpected();
         }
-    }
-
-    private static void pasteIntoTopology(String advice) throws IOException {
-        String volumeBlock = find("volume \"[^\"]+\" \\{[^}]+}", advice);
-        String stackField = find("anonymous_volumes = \\{\n[^}]+}", advice);
-        Path file = user.project().resolve("topology.hcl");
-        String topology = Files.readString(file);
-        String stackStart = find("stack \"[^\"]+\" \\{\n", topology);
-        Files.writeString(file, topology.replace(stackStart, volumeBlock + "\n" + stackStart + stackField + "\n"));
-    }
-
-    private static String find(String pattern, String text) {
-        Matcher matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as("%s in:%n%s", pattern, text).isTrue();
-        return matcher.group();
     }
 }

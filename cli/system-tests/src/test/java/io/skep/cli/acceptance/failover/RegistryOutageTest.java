@@ -68,12 +68,13 @@ class RegistryOutageTest {
             }
             """;
 
-    /** The image of cms has a VOLUME. */
+    /** The image of cms has a VOLUME. Its mount marks that as scratch space, so that the task can move. */
     private static final String SERVICES = """
             service "cms" {
               image             = "10.213.141.5:5000/cms:1"
               keep_image        = false
               stop_grace_period = "1s"
+              mount { target = "/uploads" }
             }
             service "agent" {
               image             = "10.213.141.5:5000/app:1"
@@ -128,8 +129,7 @@ class RegistryOutageTest {
     @Order(1)
     void a_new_node_gets_the_image_although_the_swarms_credentials_have_expired() throws Exception {
         List<String> tasks = on("m", "docker ps --quiet");
-        shell().succeed("sed -i s/^" + PrivateRegistry.USER + ":/successor:/ images/registry/htpasswd");
-        LAB.docker("cp", root.resolve("images/registry/htpasswd").toString(), REGISTRY_CONTAINER + ":/registry/");
+        renameRegistryUser("successor");
         logIn("successor");
         example.edit("keep_image        = false", "keep_image        = true");
         example.edit("# joins later", "swarm { role = \"worker\" }");
@@ -145,16 +145,23 @@ class RegistryOutageTest {
     @Order(2)
     void status_names_the_refusal_and_fresh_credentials_repair_the_service() throws Exception {
         List<String> tasks = on("m", "docker ps --quiet");
+        LAB.awaitReplicas("m", "agent", "2/2");
+        renameRegistryUser("heir");
+        String image = imageOf("agent");
+        // Swarm creates the next container at once, perhaps before the image is gone.
+        String removeContainers = "docker ps --all --quiet --filter name=agent | xargs -r docker rm --force";
+        on("w", removeContainers + " && docker image rm --force " + image + " && " + removeContainers);
         Await.that("w rejects the agent")
-                .until(() -> on("m", "docker service ps agent").toString(), text -> text.contains("Rejected"));
+                .until(
+                        () -> on("m", "docker service ps --filter node=w --format '{{.CurrentState}}' agent"),
+                        states -> states.stream().limit(2).anyMatch(state -> state.startsWith("Rejected")));
 
-        logIn(PrivateRegistry.USER);
         assertThat(unwrappedOutput("status"))
                 .contains("w cannot pull the image: ", "docker login " + registry.name())
                 .containsIgnoringCase("unauthorized");
         assertThat(unwrappedOutput("plan")).contains("this machine's credentials do not help");
 
-        logIn("successor");
+        logIn("heir");
         assertThat(apply()).contains("Update service agent").doesNotContain(PrivateRegistry.PASSWORD);
 
         LAB.awaitReplicas("m", "agent", "2/2");
@@ -233,6 +240,12 @@ class RegistryOutageTest {
 
     private static String unwrappedOutput(String command) throws InterruptedException {
         return skep.run(command).text().replaceAll("\\s+", " ");
+    }
+
+    /** Makes every login expire. */
+    private static void renameRegistryUser(String name) throws InterruptedException {
+        shell().succeed("sed -i 's/^[^:]*:/" + name + ":/' images/registry/htpasswd");
+        LAB.docker("cp", root.resolve("images/registry/htpasswd").toString(), REGISTRY_CONTAINER + ":/registry/");
     }
 
     /** Writes what {@code docker login} would. */

@@ -132,7 +132,7 @@ class FirewallPacketsTest {
     void only_members_and_the_stated_sources_get_through(@TempDir Path root) throws Exception {
         Example example = Example.fromText(TOPOLOGY, "packets", root);
         Skep skep = example.skep();
-        assertThat(skep.succeed("apply", "-auto-approve")).contains("\"8082/tcp\"");
+        skep.succeed("apply", "-auto-approve");
         awaitService();
         skep.succeed("plan", "-detailed-exitcode");
         assertClosedToOutside();

@@ -163,8 +163,8 @@ class IgnoredSettingsTest {
                 .doesNotContain("CANARY", "cannot be undone");
         sh("echo 5 > /proc/sys/net/ipv4/tcp_syn_retries");
         assertThat(skep.succeed("apply", "-refresh-only", "-auto-approve"))
-                .contains("by hand")
-                .doesNotContain("CANARY");
+                .contains("file.motd[\"a\"] has changed")
+                .doesNotContain("CANARY", "by hand");
         assertThat(skep.succeed("plan")).contains("1 to change").doesNotContain("CANARY");
         assertThat(skep.succeed("state", "pull")).doesNotContain("CANARY");
 

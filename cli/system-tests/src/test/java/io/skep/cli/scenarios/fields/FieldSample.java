@@ -290,6 +290,9 @@ record FieldSample(String kind, List<Nested> enclosingBlocks, Attribute attribut
             if (REPLACES_DEFAULTS.contains(key())) {
                 lines.clear();
             }
+            if (key().equals("service.mode") && value.contains("global")) {
+                lines.remove("replicas");
+            }
             if (enclosingBlocks.isEmpty()) {
                 lines.put(attribute.name(), value);
             } else {
