@@ -195,7 +195,13 @@ final class SettingsRun {
         String directory = pick(List.of("/srv/site", "/srv/site", "/var/lib/skep", "/home"));
         int amount = random.nextInt(4);
         int milliseconds = random.nextInt(200);
-        Result planned = topology.run("plan", "-accept=setting-has-other-owner", "-out=" + Topology.PLAN);
+        // The random blocks take these risks on purpose.
+        Result planned = topology.run(
+                "plan",
+                "-accept=setting-has-other-owner",
+                "-accept=setting-overridden",
+                "-accept=user-inherits-access",
+                "-out=" + Topology.PLAN);
         if (planned.exitCode() != 0) {
             log.add(topology.name() + ": the plan is refused");
             assertThat(topology.blocks.values())

@@ -32,6 +32,9 @@ class EveryComposeFileTest {
     private static final Lab LAB = new Lab("every-compose");
     private static final Pattern SERVICE = Pattern.compile("(?m)^ *# service\\.[^_ ]+_(\\S+) will be created");
 
+    /** A database that replaces that of the previous file looks like a renaming. */
+    private static final String UNRELATED_STACKS = "-accept=volume-renamed";
+
     private static final String HOST = """
             skep { name = "every-compose" }
             host "m" {
@@ -63,13 +66,14 @@ class EveryComposeFileTest {
         new LocalCommand(directory, "sh", "-c", "find . -mindepth 1 -maxdepth 1 ! -name .skep -exec rm -r {} +").run();
         Files.writeString(directory.resolve("main.hcl"), HOST);
         ComposeKinds.copyInto(kind, directory);
-        List<String> services = SERVICE.matcher(succeed("plan", "-refresh=false"))
+        List<String> services = SERVICE.matcher(succeed("plan", "-refresh=false", UNRELATED_STACKS))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
         scaleToZero(services);
 
-        succeed("apply", "-auto-approve");
+        // The host lacks the directories that some files mount, which no task is going to need.
+        succeed("apply", "-auto-approve", UNRELATED_STACKS, "-accept=bind-source-missing");
 
         assertThat(LAB.services("m")).isNotEmpty().hasSameSizeAs(services);
         succeed("plan", "-detailed-exitcode", "-concise");
