@@ -8,16 +8,58 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Records the build on the class path as a release. The argument is the directory of all releases. {@code ./dev record}
  * runs it; see docs/reference/compatibility.md.
  */
 final class RecordRelease {
-    /** The types to record beside those of the previous release. */
-    private static final List<String> NEW_TYPES = List.of("io.skep.drivers.contract.DriverContract$Killed");
+    /** The types of the Java API, in the order of the record. */
+    private static final List<String> JAVA_TYPES = List.of(
+            "io.skep.cli.simulated.SimulatedSkep",
+            "io.skep.cli.simulated.SimulatedSkep$RunResult",
+            "io.skep.cli.simulated.SimulatedWorld",
+            "io.skep.drivers.CapacityReport",
+            "io.skep.drivers.CloudAccount",
+            "io.skep.drivers.CloudInit",
+            "io.skep.drivers.DefaultSize",
+            "io.skep.drivers.Driver",
+            "io.skep.drivers.ForeignHost",
+            "io.skep.drivers.Found",
+            "io.skep.drivers.HostTag",
+            "io.skep.drivers.LoginKey",
+            "io.skep.drivers.NewMachine",
+            "io.skep.drivers.Site",
+            "io.skep.drivers.SshKey",
+            "io.skep.drivers.Tagged",
+            "io.skep.drivers.contract.DriverContract",
+            "io.skep.drivers.contract.DriverContract$Killed",
+            "io.skep.drivers.contract.HostContract",
+            "io.skep.plans.apply.Pace",
+            "io.skep.plans.failure.UserError",
+            "io.skep.plans.fake.FakePace",
+            "io.skep.plans.remote.Endpoint",
+            "io.skep.plans.remote.HostTrust",
+            "io.skep.plans.remote.HostTrust$PublicKey",
+            "io.skep.plans.remote.RemoteException",
+            "io.skep.plans.schema.Attribute",
+            "io.skep.plans.schema.Schema",
+            "io.skep.plans.schema.Type",
+            "io.skep.plans.schema.Type$Text",
+            "io.skep.plans.simulated.Fate",
+            "io.skep.plans.text.eval.Scope",
+            "io.skep.plans.text.eval.function.Functions",
+            "io.skep.plans.text.jackson.Evaluation",
+            "io.skep.plans.text.jackson.HclBlock",
+            "io.skep.plans.text.jackson.HclFactory",
+            "io.skep.plans.text.jackson.HclLabel",
+            "io.skep.plans.text.jackson.HclMapper",
+            "io.skep.plans.text.value.Value",
+            "io.skep.plans.text.value.Value$Entries",
+            "io.skep.plans.text.value.Value$Secret",
+            "io.skep.plans.text.value.Value$Text",
+            "io.skep.plans.text.value.Values",
+            "io.skep.plans.topology.Beside");
 
     /** The commands whose JSON output is recorded, with any exit code but 0. They run in this order in the project {@code json}. */
     private static final List<String> JSON_COMMANDS = List.of(
@@ -72,7 +114,7 @@ final class RecordRelease {
 
         write(release, "commands", CommandList.current(empty));
         write(release, "fields", FieldList.current(empty));
-        write(release, "java-api", javaApi(Release.in(root).getLast()));
+        write(release, "java-api", javaApi());
 
         Path stored = scratch.resolve("stored");
         write(release, "addresses", StoredFixtures.write(stored, scratch));
@@ -98,10 +140,8 @@ final class RecordRelease {
         }
     }
 
-    private static List<String> javaApi(Release previous) throws IOException {
-        Set<String> types = new TreeSet<>(NEW_TYPES);
-        TypeDeclaration.parse(previous.lines("java-api")).forEach(type -> types.add(type.name()));
-        return types.stream()
+    private static List<String> javaApi() {
+        return JAVA_TYPES.stream()
                 .flatMap(type -> TypeDeclaration.javap(type).stream())
                 .toList();
     }
