@@ -27,21 +27,6 @@ class EarlierReleasesTest {
 
     private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(\\*|//|#|\\+ \")?\\s*");
 
-    /** The files that know of an earlier release although they are no migrations, and why. Add none: write a migration. */
-    private static final Map<String, String> EXCEPTIONS = Map.ofEntries(
-            Map.entry("LayoutV1.java", "reads a local state of format 1"),
-            Map.entry("StateOwner.java", "reads the owner of a remote state, which may have none"),
-            Map.entry("RunHistory.java", "reads the history, which may lack runs"),
-            Map.entry("EncryptionKeys.java", "reads a passphrase that a byte order mark was part of"),
-            Map.entry("ModuleCache.java", "reads entries that have no list of files"),
-            Map.entry("SnapshotListing.java", "reads snapshots, which stay as they were taken"),
-            Map.entry("volume.sh", "reads the markers of a transfer that was interrupted"),
-            Map.entry("docker-repository.sh", "reads which sources of apt skep has disabled"),
-            Map.entry("AptRepository.java", "runs docker-repository.sh"),
-            Map.entry("SimulatedDriver.java", "a migration cannot give a keyless machine a key that its users have"),
-            Map.entry("MountedFiles.java", "only the topology tells which stored configs are secret"),
-            Map.entry("DeployedValues.java", "only the topology tells which stored values are secret"));
-
     @Test
     void only_migrations_know_of_earlier_releases() throws IOException {
         Map<String, String> mentions = new TreeMap<>();
@@ -49,14 +34,14 @@ class EarlierReleasesTest {
             String name = file.getFileName().toString();
             Matcher mention =
                     MENTION.matcher(LINE_BREAK.matcher(Files.readString(file)).replaceAll(" "));
-            if (!name.contains("Migration") && mention.find()) {
+            if (mention.find()) {
                 mentions.put(name, mention.group());
             }
         }
 
         assertThat(mentions)
                 .isNotEmpty()
-                .allSatisfy((name, _) -> assertThat(EXCEPTIONS.keySet()).contains(name));
+                .allSatisfy((name, _) -> assertThat(name).containsIgnoringCase("migration"));
     }
 
     @Test

@@ -136,9 +136,8 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         find(site, tag);
-        // A machine of release 0.1.0 needs no SSH key, and stays keyless. Otherwise everyone who shares its topology
-        // would suddenly need a copy of the key file. A machine whose key was rotated keeps its keys too, because only
-        // a login changes them.
+        // A machine that needs no SSH key stays keyless, or everyone who shares its topology would suddenly need a copy
+        // of the key file. A machine whose key was rotated keeps its keys too, because only a login changes them.
         String keys = SimulatedMachines.requireOpen(site.dataDirectory())
                 .existing(tag)
                 .filter(machine -> machine.authorizedKey().isEmpty()

@@ -131,18 +131,9 @@ public record SnapshotListing(List<Snapshot> own, List<Other> others) {
                 series,
                 tags.contains(AT_REST),
                 tags.contains(MANUAL),
-                isUnchecked(json.at("/paths/0").asString(""), volume) && !tags.contains(AT_REST),
+                SnapshotMigration.isUnchecked(json.at("/paths/0").asString(""), volume) && !tags.contains(AT_REST),
                 time.getOffset());
         return new Entry(json.path("hostname").asString(owner.topology()), volume, snapshot, tags);
-    }
-
-    /**
-     * Returns whether restic read the volume's own directory, as it did up to skep 0.7.0 unless the service was stopped.
-     * It now reads through a link in the timer's directory. A tag would put the two kinds into separate groups of
-     * {@code restic forget}, and the older snapshots would never expire.
-     */
-    private static boolean isUnchecked(String path, String volume) {
-        return path.endsWith("/" + volume + "/_data") && !path.contains(".backup/volume/");
     }
 
     private static Optional<Quality> qualityOf(List<String> tags, String volume) {

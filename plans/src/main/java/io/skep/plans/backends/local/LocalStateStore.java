@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Stores a state in the {@code state} subdirectory of skep's data directory. If that is empty, {@link LayoutV1} reads
+ * Stores a state in the {@code state} subdirectory of skep's data directory. If that is empty, {@link LayoutMigration} reads
  * the data directory itself.
  */
 public final class LocalStateStore extends BackendStateStore {
@@ -29,7 +29,7 @@ public final class LocalStateStore extends BackendStateStore {
     public static final Duration LEASE = Duration.ofSeconds(60);
 
     private final Path directory;
-    private final LayoutV1 legacyLayout;
+    private final LayoutMigration legacyLayout;
 
     public LocalStateStore(Path directory, ResourceTypes types, Pace clock) {
         this(directory, types, clock, LEASE);
@@ -42,7 +42,7 @@ public final class LocalStateStore extends BackendStateStore {
     public LocalStateStore(Path directory, StateCodec codec, Pace clock, Duration lease) {
         super(new LocalBackend(directory.resolve("state")), codec, clock, GENERATIONS, lease);
         this.directory = directory;
-        this.legacyLayout = new LayoutV1(directory, codec);
+        this.legacyLayout = new LayoutMigration(directory, codec);
     }
 
     @Override
@@ -88,6 +88,6 @@ public final class LocalStateStore extends BackendStateStore {
                 : new TreeSet<>();
         return !ObjectName.SNAPSHOT.numbersIn(names).isEmpty()
                 || !ObjectName.JOURNAL.numbersIn(names).isEmpty()
-                || LayoutV1.exists(dataDirectory);
+                || LayoutMigration.exists(dataDirectory);
     }
 }

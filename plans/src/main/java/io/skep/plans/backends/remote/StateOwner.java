@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.store.Backend;
-import io.skep.plans.core.store.ObjectName;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
@@ -66,7 +64,9 @@ public final class StateOwner implements RemoteBackendAdapter.Guard {
                 .map(bytes -> new String(bytes, UTF_8).lines().toList());
         recorded = lines.isPresent();
         if (lines.isEmpty() || lines.get().size() < 2) {
-            return isUnrecordedProject() ? Optional.of("another project") : Optional.empty();
+            return OwnerMigration.isAnotherProject(backend, settings, registry)
+                    ? Optional.of("another project")
+                    : Optional.empty();
         }
         String workspace = lines.get().get(0);
         String name = lines.get().get(1);
@@ -77,26 +77,6 @@ public final class StateOwner implements RemoteBackendAdapter.Guard {
         return workspace.equals(settings.workspace()) && !sameKeyByTruncation
                 ? Optional.empty()
                 : Optional.of("workspace \"" + workspace + "\" of the project \"" + name + "\"");
-    }
-
-    /**
-     * Judges a state that an earlier release wrote. The release that added the history also registers each workspace
-     * that it locks, so a state with a history that is not registered is no workspace of this project.
-     */
-    private boolean isUnrecordedProject() {
-        if (settings.workspace().equals(StateSettings.DEFAULT_WORKSPACE)) {
-            return false;
-        }
-        SortedSet<String> names = backend.names();
-        if (ObjectName.RUN.numbersIn(names).isEmpty()) {
-            return false;
-        }
-        try {
-            return !registry.get().names().contains(settings.workspace());
-        } catch (UserError denied) {
-            // Credentials that open this state but not the default workspace's were issued for this workspace.
-            return false;
-        }
     }
 
     private UserError refusal(String owner) {

@@ -1,6 +1,7 @@
 package io.skep.plans.core.diff;
 
 import io.skep.plans.core.model.secret.MountedFiles;
+import io.skep.plans.core.model.secret.MountedFilesMigration;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.FutureSecrets;
 import io.skep.plans.text.value.OpaqueValues;
@@ -34,7 +35,7 @@ public final class SecretMasking {
 
     /** Returns the values of a resource that the topology does not declare, without what may be a mounted file. */
     public static Entries maskUndeclared(Address address, Entries values) {
-        return MountedFiles.mayBeInClear(address, values) ? maskContent(values) : values;
+        return MountedFilesMigration.mayBeInClear(address, values) ? maskContent(values) : values;
     }
 
     /** Returns the values of a config with its content marked as secret. */

@@ -9,7 +9,6 @@ import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 /** Resolves the encryption keys of a state from the topology's {@code encryption} block and the environment. */
 public final class EncryptionKeys {
     private static final int KEY_PROGRAM_TIMEOUT_SECONDS = 60;
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final Path directory;
     private final Map<String, String> environment;
@@ -67,20 +65,11 @@ public final class EncryptionKeys {
         };
     }
 
-    /**
-     * Returns the passphrase in a file, without a trailing line terminator. Earlier releases treated a UTF-8 byte order
-     * mark as part of the passphrase, so that variant is added as a fallback. It is the only key if the passphrase is
-     * too short without the mark.
-     */
+    /** Returns the keys of a passphrase file. A trailing line terminator is not part of the passphrase. */
     private List<KeySource> fromFile(String file) {
         try {
             byte[] bytes = UserFiles.readBytes(directory.resolve(file));
-            String text = UserFiles.decode(bytes).replaceFirst("\\R\\z", "");
-            if (!new String(bytes, StandardCharsets.UTF_8).startsWith(BYTE_ORDER_MARK)) {
-                return List.of(new Passphrase(text));
-            }
-            KeySource withMark = new Passphrase(BYTE_ORDER_MARK + text);
-            return Passphrase.isLongEnough(text) ? List.of(new Passphrase(text), withMark) : List.of(withMark);
+            return PassphraseMigration.keysOf(UserFiles.decode(bytes).replaceFirst("\\R\\z", ""), bytes);
         } catch (IOException e) {
             throw new UserError("Cannot read the state passphrase from " + directory.resolve(file) + ".", e);
         }

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 
 /**
  * The runs that changed a state. Each has a record, {@code run-5.json}, which outlives its generation. A run writes the
- * record when it starts and when it ends. What happened in between comes from its journal, and so does the whole run of
- * an earlier release that wrote no record. Reading takes no lock.
+ * record when it starts and when it ends. What happened in between comes from its journal, and so does the whole run if
+ * its record is missing or unreadable. Reading takes no lock.
  */
 public final class RunHistory {
 
@@ -117,7 +117,7 @@ public final class RunHistory {
         RunProgress progress = RunProgress.of(entries);
         return stored.or(() -> fromJournal(serial, entries, progress)).map(run -> {
             RunRecord current = run.withProgress(progress, Optional.empty());
-            // An earlier release took over from a killed run, and has since removed its journal.
+            // Only a later run removes the journal, so this one can no longer be running.
             return entries.isEmpty() ? current.withOutcome(Outcome.KILLED) : current;
         });
     }

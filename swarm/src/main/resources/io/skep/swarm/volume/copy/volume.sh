@@ -167,7 +167,7 @@ close() {
     rm -f "$run/authorized"
 }
 
-# skep 0.3.0 did not label the second volume, but its marker or an open transfer tells.
+# Succeeds unless a marker, an open transfer or a label shows that the volume is skep's.
 is_foreign() {
     [ -z "$(generation "$root/$1")" ] || return 1
     if [ -e "$run/serve" ] && grep -qxF "path = $root/$1/_data" "$run/rsyncd.conf"; then return 1; fi
@@ -189,7 +189,7 @@ choose_incoming() {
 
 stage() {
     [ "$staged" = "$name.incoming" ] ||
-        echo "note: the volume $name.incoming is left alone. If a move or restore by skep 0.3.0 left it, remove it with docker volume rm" >&2
+        echo "note: the volume $name.incoming is left alone, because nothing shows that skep created it" >&2
     docker volume create "$@" --label "io.skep.incoming=$name" "$staged" > /dev/null
     keep "$staged" "io.skep.incoming=$name"
 }

@@ -37,7 +37,7 @@ public record ModuleCache(Path topologyDirectory) {
         try {
             Path root = directory().resolve(id);
             List<Path> files = filesIn(root);
-            // Entries of 0.3.0 have no list.
+            // Without the list, every file counts.
             if (Files.exists(namesFile(id))) {
                 Set<String> fetched = Set.copyOf(Files.readAllLines(namesFile(id)));
                 files = files.stream()

@@ -87,7 +87,7 @@ public record DeployedValues(Entries desired, Entries stored) {
                 || Values.entriesOf(values, "container_labels").entries().containsKey(MountedFiles.STACK_LABEL);
     }
 
-    /** Releases up to 0.7.0 stored a value from outside like any other. */
+    /** Without this mark, any value of a spec may have come from outside. */
     private static boolean hidesValues(Entries spec) {
         return Values.boolOf(Values.entriesOf(spec, ResourceState.OUTSIDE_VALUES), HIDDEN)
                 .orElse(false);

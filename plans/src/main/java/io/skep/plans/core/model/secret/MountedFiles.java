@@ -2,8 +2,6 @@ package io.skep.plans.core.model.secret;
 
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Kinds;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Masked;
@@ -77,16 +75,6 @@ public final class MountedFiles {
     /** Returns whether a config's values hold its content in clear. */
     public static boolean hasClearContent(Entries config) {
         return config.get(TEXT) instanceof Text || config.get(BINARY) instanceof Text;
-    }
-
-    /**
-     * Returns whether a resource may hold a mounted file in clear. Releases up to 0.6.0 stored them like a stack's other
-     * configs, so only the topology can tell them apart.
-     */
-    public static boolean mayBeInClear(Address address, Entries values) {
-        return address.is(Kinds.CONFIG)
-                && hasClearContent(values)
-                && Values.entriesOf(values, "labels").entries().containsKey(STACK_LABEL);
     }
 
     /** Returns a plan's sources, with the mounted files of its resources added. */

@@ -36,14 +36,15 @@ public record AptRepository(String url, String suite, String channel, String fin
     private static final String URL_FILE_PREFIX = "/etc/apt/skep-docker-url-";
 
     private static final String FUNCTIONS = "list=" + SOURCES_FILE + " key=" + KEYRING + " url_files=" + URL_FILE_PREFIX
-            + "\n" + Scripts.load(AptRepository.class, "docker-repository.sh");
+            + "\n" + Scripts.load(AptRepository.class, "docker-repository.sh")
+            + Scripts.load(AptRepository.class, "disabled-sources-migration.sh");
 
-    /** Removes skep's entry, if the host has one, and gives back the owner's entries that an earlier release disabled. */
+    /** Removes skep's entry, if the host has one, and gives back the owner's entries that skep has disabled. */
     static final Command REMOVE = PackageScript.of(FUNCTIONS + "remove_repository\n");
 
     /**
-     * Gives back the owner's entries that an earlier release disabled, which then take the place of skep's. Otherwise
-     * skep's entry stays, because a rollback may need its packages.
+     * Gives back the owner's entries that skep has disabled, which then take the place of skep's. Otherwise skep's
+     * entry stays, because a rollback may need its packages.
      */
     static final Command GIVE_BACK =
             PackageScript.of(FUNCTIONS + "[ -z \"$(set_aside_earlier)\" ] || remove_repository\n");

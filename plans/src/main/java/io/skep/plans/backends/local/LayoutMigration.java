@@ -24,7 +24,7 @@ import java.util.Optional;
  * Reads a local state in the legacy format 1, and archives its files once the state has been upgraded. Format 1
  * consists of {@code state.json}, {@code journal.jsonl} and a backup of each, directly in the data directory.
  */
-final class LayoutV1 {
+final class LayoutMigration {
     /**
      * Replaces {@code state.json} after the upgrade. It points users to the new location, and an older skep rejects its
      * format version.
@@ -39,7 +39,7 @@ final class LayoutV1 {
     private final Path journal;
     private final StateCodec codec;
 
-    LayoutV1(Path directory, StateCodec codec) {
+    LayoutMigration(Path directory, StateCodec codec) {
         this.directory = directory;
         this.snapshot = directory.resolve("state.json");
         this.journal = directory.resolve("journal.jsonl");
