@@ -71,7 +71,8 @@ public record DataPathAddress(Address host, Optional<String> chosen) {
         try {
             return context.reachability(host).isSilent() ? Optional.empty() : resolve(context);
         } catch (RemoteException | UserError reportedByEngine) {
-            // Every node has an engine, whose refresh reports the host. ClearJoins asks again before the node joins.
+            // Every node has an engine, whose refresh reports the host. UnencryptedJoinCheck asks again before the node
+            // joins.
             return Optional.empty();
         }
     }

@@ -34,19 +34,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes a plan set aside each {@link StrandedCopy}. The search is a survey, because a volume may be refreshed before a
- * host that is not in the state, such as one that returns under another name.
+ * Makes a plan <em>set aside</em> each {@link StrandedCopy}: the data that a returning host still has of a volume that
+ * was restored elsewhere gets the name of an {@link OldCopy}. The search is a survey, because a volume may be refreshed
+ * before a host that is not in the state, such as one that returns under another name.
  */
 public final class StrandedCopies implements OrderRule {
     /** Searches the hosts whose engines run. */
     public static final Survey<?> SURVEY = Survey.ofRefresh(Found.class, StrandedCopies::search);
 
-    /** The copies that are not set aside yet, and all that are stranded, under the names by which commands take them. */
-    private record Found(List<StrandedCopy> copies, List<OldCopy> all) implements SurveyResults.WithDifferences {
+    /** What the search found. {@code allStranded} has those to set aside, and those that an earlier apply set aside. */
+    private record Found(List<StrandedCopy> toSetAside, List<OldCopy> allStranded)
+            implements SurveyResults.WithDifferences {
 
         @Override
         public List<Difference> differences(Address address) {
-            return copies.stream()
+            return toSetAside.stream()
                     .filter(stranded -> stranded.address().equals(address))
                     .map(StrandedCopy::copy)
                     .map(copy -> new Difference(
@@ -80,7 +82,7 @@ public final class StrandedCopies implements OrderRule {
             }
         }
 
-        /** Returns both kinds, under the names by which commands take them. */
+        /** Returns both kinds. A stranded copy has the name that it will get when it is set aside. */
         public Stream<OldCopy> copies() {
             return Stream.concat(old.stream(), stranded.stream().map(StrandedCopy::copy));
         }
@@ -114,8 +116,8 @@ public final class StrandedCopies implements OrderRule {
     }
 
     private static Optional<Found> search(ReadContext context, SurveyScope scope) throws InterruptedException {
-        List<StrandedCopy> copies = new ArrayList<>();
-        List<OldCopy> all = new ArrayList<>();
+        List<StrandedCopy> toSetAside = new ArrayList<>();
+        List<OldCopy> allStranded = new ArrayList<>();
         for (OnHost found : FanOut.map(
                 hostsToSearch(context),
                 scope.parallelism(),
@@ -123,16 +125,16 @@ public final class StrandedCopies implements OrderRule {
             found.failure()
                     .ifPresent(failure -> context.warnNow(
                             CHECK_SKIPPED, found.host().label() + " was not searched for stranded copies: " + failure));
-            copies.addAll(found.stranded());
-            found.copies().filter(OldCopy::isStranded).forEach(all::add);
+            toSetAside.addAll(found.stranded());
+            found.copies().filter(OldCopy::isStranded).forEach(allStranded::add);
         }
-        return all.isEmpty() ? Optional.empty() : Optional.of(new Found(copies, all));
+        return allStranded.isEmpty() ? Optional.empty() : Optional.of(new Found(toSetAside, allStranded));
     }
 
     /** Returns the copies of a volume that a plan sets aside: all but those whose machine it deletes. */
     private static List<StrandedCopy> of(PlanContext context, Address volume) {
         return context.survey(Found.class).stream()
-                .flatMap(found -> found.copies().stream())
+                .flatMap(found -> found.toSetAside().stream())
                 .filter(stranded -> stranded.address().equals(volume))
                 .filter(stranded -> !DeclaredVolumeType.losesMachine(
                         context, stranded.copy().host()))
@@ -174,7 +176,7 @@ public final class StrandedCopies implements OrderRule {
             }
         }
         return context.survey(Found.class).stream()
-                .flatMap(found -> found.all().stream())
+                .flatMap(found -> found.allStranded().stream())
                 .filter(copy -> context.change(copy.host()) instanceof Change.Delete
                         || context.change(copy.host()) instanceof Change.Forget
                         || DeclaredVolumeType.losesMachine(context, copy.host()))
@@ -192,8 +194,8 @@ public final class StrandedCopies implements OrderRule {
                         copy.host().label() + " has the stranded copy " + copy.name()
                                 + ", which may have writes that volume " + copy.volume() + " lacks. " + fate)
                 .withHint("First save what you need from it, and run: skep volume erase " + copy.name());
-        boolean isAskedFor =
-                context.erasesVolumes() || context.desiredAddresses(Kinds.NODE).isEmpty();
+        boolean destroysSwarm = context.desiredAddresses(Kinds.NODE).isEmpty();
+        boolean isAskedFor = context.erasesVolumes() || destroysSwarm;
         return DeclaredVolumeType.losesMachine(context, copy.host()) && !isAskedFor
                 ? warning
                 : warning.withoutRefusal();
@@ -206,12 +208,13 @@ public final class StrandedCopies implements OrderRule {
                 continue;
             }
             if (context.change(resource) instanceof Change.Delete && !resource.is(Kinds.NODE)) {
-                // Afterward skep no longer reaches the engine. The other steps leave it running.
-                graph.require(own.getFirst(), setAside);
+                // Without its host or engine, skep cannot reach the copy. A node's removal leaves the engine running.
+                graph.require(own.getFirst(), /* earlier= */ setAside);
             } else if (VolumeFate.leaves(context, host)) {
-                graph.prefer(own.getFirst(), setAside);
+                graph.prefer(own.getFirst(), /* earlier= */ setAside);
             } else if (!(context.change(resource) instanceof Change.Update)) {
-                graph.prefer(setAside, own.getLast());
+                // The host is arriving. One that is merely updated has a running engine already.
+                graph.prefer(/* later= */ setAside, own.getLast());
             }
         }
     }

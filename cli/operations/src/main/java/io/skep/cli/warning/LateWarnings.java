@@ -7,33 +7,34 @@ import io.skep.plans.core.plan.Plan;
 import io.skep.plans.failure.NextStep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
 import io.skep.plans.warning.ProgressLine;
 import io.skep.provision.engine.rules.InstalledVersions;
-import io.skep.provision.wireguard.ClearJoins;
+import io.skep.provision.wireguard.UnencryptedJoinCheck;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Gives the warnings about engine versions that only an apply can know, as its plan would have given them. A hazard is
- * told before the first step that it concerns, and that step fails if the hazard needs consent.
+ * told before the first step that it concerns, and that step fails if the hazard needs consent. Before each step, it
+ * also runs the {@link UnencryptedJoinCheck}.
  */
 public final class LateWarnings implements LateCheck.Watch {
 
     private final Plan plan;
     private final InstalledVersions versions;
     private final ConsentGate gate;
-    private final ClearJoins clearJoins;
-    private final Set<Optional<String>> toldHints = new HashSet<>();
+    private final UnencryptedJoinCheck joinCheck;
+    private final Set<String> told = new HashSet<>();
 
     /** The versions for which {@link #hazards} were worked out. That takes long in a large fleet, which has few versions. */
     private Set<String> judged = Set.of();
 
     private List<Diagnostic> hazards = List.of();
 
-    private LateWarnings(Plan plan, InstalledVersions versions, ConsentGate gate, ClearJoins clearJoins) {
-        this.clearJoins = clearJoins;
+    private LateWarnings(Plan plan, InstalledVersions versions, ConsentGate gate, UnencryptedJoinCheck joinCheck) {
+        this.joinCheck = joinCheck;
         this.plan = plan;
         this.versions = versions;
         this.gate = gate;
@@ -44,7 +45,7 @@ public final class LateWarnings implements LateCheck.Watch {
                 plan,
                 new InstalledVersions(plan, resources, context, refreshed),
                 gate,
-                new ClearJoins(resources, context));
+                new UnencryptedJoinCheck(resources, context));
     }
 
     @Override
@@ -54,26 +55,19 @@ public final class LateWarnings implements LateCheck.Watch {
 
     @Override
     public void beforeStep(Step step, ApplyContext context) throws InterruptedException {
-        clearJoins.check(step, context);
+        joinCheck.check(step, context);
         checkVersions(step, context);
     }
 
     private synchronized void checkVersions(Step step, ApplyContext context) {
-        boolean joins = versions.joins(step.address());
-        if (!joins && !InstalledVersions.mayConcern(step.address())) {
-            return;
-        }
-        for (Diagnostic hazard : hazards()) {
-            if (!joins && !resources(hazard).contains(step.address().toString())) {
-                continue;
-            }
+        for (Diagnostic hazard : hazardsConcerning(step.address())) {
             List<Diagnostic> obstacles = gate.obstacles(List.of(hazard), plan);
             if (!obstacles.isEmpty()) {
                 throw new UserError(
                         ConsentGate.reason(obstacles) + ", which only the installed engines have shown",
                         NextStep.skep("plan"));
             }
-            if (toldHints.add(hazard.hint())) {
+            if (told.add(topicOf(hazard))) {
                 context.report(ProgressLine.warning(hazard));
             }
         }
@@ -82,6 +76,18 @@ public final class LateWarnings implements LateCheck.Watch {
     @Override
     public List<Diagnostic> warnings() {
         return newAmong(versions.allWarnings());
+    }
+
+    /** A joining node brings its engine's version into the swarm, so every hazard concerns it. */
+    private List<Diagnostic> hazardsConcerning(Address address) {
+        if (versions.joins(address)) {
+            return hazards();
+        } else if (!InstalledVersions.mayConcern(address)) {
+            return List.of();
+        }
+        return hazards().stream()
+                .filter(hazard -> resources(hazard).contains(address.toString()))
+                .toList();
     }
 
     private List<Diagnostic> hazards() {
@@ -98,13 +104,17 @@ public final class LateWarnings implements LateCheck.Watch {
     private List<Diagnostic> newAmong(List<Diagnostic> warnings) {
         return new WarningSelection(plan.acceptances())
                 .unaccepted(warnings).stream()
-                        .filter(warning -> plan.warnings().stream().noneMatch(told -> covers(told, warning)))
+                        .filter(warning -> plan.warnings().stream().noneMatch(shown -> covers(shown, warning)))
                         .toList();
     }
 
-    /** Each note on versions has a hint of its own. */
-    private static boolean covers(Diagnostic told, Diagnostic warning) {
-        return told.hint().equals(warning.hint()) && resources(told).containsAll(resources(warning));
+    private static boolean covers(Diagnostic shown, Diagnostic warning) {
+        return topicOf(shown).equals(topicOf(warning)) && resources(shown).containsAll(resources(warning));
+    }
+
+    /** Tells the warnings about versions apart. They share IDs and their details name hosts, but each has its own hint. */
+    private static String topicOf(Diagnostic warning) {
+        return warning.hint().orElse("");
     }
 
     private static List<String> resources(Diagnostic warning) {

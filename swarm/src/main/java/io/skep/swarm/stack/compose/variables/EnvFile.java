@@ -70,7 +70,7 @@ public final class EnvFile {
         private String name = "";
         private final Set<String> environment = new TreeSet<>();
         private final Set<String> earlier = new TreeSet<>();
-        private final List<Assignment> lines = new ArrayList<>();
+        private final List<Assignment> interpolated = new ArrayList<>();
 
         String name() {
             return name;
@@ -86,9 +86,9 @@ public final class EnvFile {
             return earlier;
         }
 
-        /** Returns the lines of its own file that it uses. */
-        List<Assignment> lines() {
-            return lines;
+        /** Returns the assignments of its own file that it uses. */
+        List<Assignment> interpolated() {
+            return interpolated;
         }
     }
 
@@ -246,7 +246,7 @@ public final class EnvFile {
     private Optional<String> fromFiles(String name) {
         Assignment line = assignments.get(name);
         if (line != null) {
-            current.lines.add(line);
+            current.interpolated.add(line);
             return Optional.ofNullable(variables.get(name));
         }
         current.earlier.add(name);

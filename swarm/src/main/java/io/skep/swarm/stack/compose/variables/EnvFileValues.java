@@ -23,6 +23,7 @@ import java.util.function.Function;
  * @param format see {@link EnvFileSecrets#format}
  * @param environment gives the stack's variables in the same form
  * @param earlier gives those of the preceding env files
+ * @param unknowns has the values that only the apply will know, and tells which variables are declared public
  */
 public record EnvFileValues(
         String path,
@@ -43,38 +44,45 @@ public record EnvFileValues(
         return Entries.of(values);
     }
 
-    /** Returns the value of a variable that the user has called a secret. */
+    /** Returns the value of a variable that the user has called a secret. Output is searched for it, however plain. */
     public Value sensitive(String name) {
         Value value = get(name, /* mayBePublic= */ false);
-        return value instanceof Value.Secret(Value text, Source source) && OutsideSecrets.isVariable(source)
-                ? new Value.Secret(
-                        text,
-                        new Source(
-                                source.expression(),
-                                source.captured().with(OutsideSecrets.DECLARED, Values.text(name))))
-                : value;
+        if (value instanceof Value.Secret(Value text, Source source) && OutsideSecrets.isVariable(source)) {
+            Entries declared = source.captured().with(OutsideSecrets.DECLARED, Values.text(name));
+            return new Value.Secret(text, new Source(source.expression(), declared));
+        }
+        return value;
     }
 
     private Value get(String name, boolean mayBePublic) {
         Value plain = unknowns.restore(Values.text(parsed.variables().getOrDefault(name, "")));
         EnvFile.Assignment assignment = parsed.assignments().get(name);
         if (assignment == null || plain.equals(Values.text(""))) {
-            return plain;
+            return plain; // nothing to hide
         } else if (parsed.inheritedNames().contains(name)) {
-            return environment.apply(name).orElse(plain);
+            return environment.apply(name).orElse(plain); // a bare NAME, which the stack has hidden if need be
         }
+        Set<EnvFile.Assignment> used = withInterpolated(assignment);
+        Source source = sourceOf(name, used);
+        boolean isPublic = mayBePublic
+                && used.stream().allMatch(each -> unknowns.sensitive().isPublic(each.name()))
+                && !OpaqueValues.containsSecret(source.captured());
+        return isPublic ? plain : hidden(plain, source);
+    }
+
+    /** A saved plan has no secret's text. It has this source, which lets the apply read and interpolate it again. */
+    private Source sourceOf(String name, Set<EnvFile.Assignment> used) {
         Map<String, Value> fromEnvironment = new TreeMap<>();
         Map<String, Value> fromEarlier = new TreeMap<>();
-        boolean isPublic = mayBePublic;
-        for (EnvFile.Assignment used : withInterpolated(assignment)) {
-            isPublic &= unknowns.sensitive().isPublic(used.name());
-            used.environment().forEach(key -> environment.apply(key).ifPresent(v -> fromEnvironment.put(key, v)));
-            used.earlier().forEach(key -> earlier.apply(key).ifPresent(v -> fromEarlier.put(key, v)));
+        for (EnvFile.Assignment each : used) {
+            each.environment().forEach(key -> environment.apply(key).ifPresent(v -> fromEnvironment.put(key, v)));
+            each.earlier().forEach(key -> earlier.apply(key).ifPresent(v -> fromEarlier.put(key, v)));
         }
-        Source source = EnvFileSecrets.source(path, format, name, Entries.of(fromEnvironment), Entries.of(fromEarlier));
-        if (isPublic && !OpaqueValues.containsSecret(source.captured())) {
-            return plain;
-        }
+        return EnvFileSecrets.source(path, format, name, Entries.of(fromEnvironment), Entries.of(fromEarlier));
+    }
+
+    /** Returns the value as a secret. One that only the apply will know is marked to become a secret then. */
+    private static Value hidden(Value plain, Source source) {
         return plain instanceof Value.Later
                 ? FutureSecrets.mark(new Value.Later(source, OpaqueValues.origins(List.of(source.captured()))))
                 : new Value.Secret(OpaqueValues.reveal(plain), source);
@@ -87,7 +95,7 @@ public record EnvFileValues(
         while (!pending.isEmpty()) {
             EnvFile.Assignment next = pending.pop();
             if (found.add(next)) {
-                pending.addAll(next.lines());
+                pending.addAll(next.interpolated());
             }
         }
         return found;

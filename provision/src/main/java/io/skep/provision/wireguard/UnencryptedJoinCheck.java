@@ -20,13 +20,13 @@ import java.util.TreeMap;
  * Keeps a new node out of the swarm if its address turns out to be public, and the plan has no {@link DataPathTunnels} because
  * it could not know that. The next plan does.
  */
-public final class ClearJoins {
+public final class UnencryptedJoinCheck {
 
     /** The specs of the nodes that are yet to be checked. */
     private final Map<Address, Entries> unchecked = new TreeMap<>();
 
     /** Must be called before the first step. */
-    public ClearJoins(SortedMap<Address, Resource> resources, ReadContext context) {
+    public UnencryptedJoinCheck(SortedMap<Address, Resource> resources, ReadContext context) {
         if (DataPathTunnels.isLeftToSkep(resources)
                 && DataPathTunnels.among(resources).findAny().isEmpty()) {
             Address.ofKind(resources, Kinds.NODE).forEach((address, node) -> {
