@@ -9,7 +9,7 @@ import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import java.nio.file.Path;
+import io.skep.plans.testing.TemporaryTopology;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,8 @@ class HostLifecycleTest {
 
     private static Directives readDirectives(String hcl) {
         Diagnostics diagnostics = new Diagnostics();
-        return new TopologyReader(Components.real().blocks(), Map.of(), diagnostics)
-                .read(Path.of("demo"), Map.of("main.hcl", hcl), Map.of(), List.of())
+        TopologyReader reader = new TopologyReader(Components.real().blocks(), Map.of(), diagnostics);
+        return TemporaryTopology.read(reader, "demo", Map.of("main.hcl", hcl), List.of())
                 .orElseThrow(() -> new AssertionError(diagnostics.list()))
                 .directives();
     }

@@ -106,7 +106,7 @@ public final class ModuleInstaller {
                 turn.lock();
             }
         }
-        previous = ModuleLock.read(new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()));
+        previous = ModuleLock.read(new ReferencedFiles(directory, environment, new ArrayList<>()));
     }
 
     private Pin pinOf(RemoteSource source) {

@@ -135,18 +135,6 @@ class BesideTest {
     }
 
     @Test
-    void reads_a_deleted_document_from_the_saved_sources() throws IOException {
-        Topology before = read();
-        Files.delete(directory.resolve("pile.txt"));
-
-        Topology reloaded =
-                reader().read(directory, before.sources(), Map.of(), List.of()).orElseThrow();
-
-        assertThat(reloaded.resources()).containsKeys(THING_A, THING_B);
-        assertThat(reloaded.digest()).isEqualTo(before.digest());
-    }
-
-    @Test
     void keeps_documents_for_diagnostics() {
         TopologyReader reader = reader();
         reader.read(directory, List.of());

@@ -148,6 +148,6 @@ class ComposeDifferentialTest {
     }
 
     private static Beside files(Path directory, Map<String, String> environment) {
-        return new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>());
+        return new ReferencedFiles(directory, environment, new ArrayList<>());
     }
 }

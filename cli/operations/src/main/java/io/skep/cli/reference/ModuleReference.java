@@ -83,8 +83,7 @@ final class ModuleReference {
     /** Leaves out a shipped module that is called by its own name, because it has an entry already. */
     private List<ModuleEntry> calledModules(List<SourceFile> root) {
         ModuleSources sources = ModuleSources.pinned(
-                new ReferencedFiles(directory, Map.of(), Map.of(), new ArrayList<>()),
-                new ModuleCache(directory)::isIntact);
+                new ReferencedFiles(directory, Map.of(), new ArrayList<>()), new ModuleCache(directory)::isIntact);
         List<ModuleEntry> modules = new ArrayList<>();
         for (NamedBlock call : blocks(root, "module").toList()) {
             sources.directory(call.block(), "", _ -> {})

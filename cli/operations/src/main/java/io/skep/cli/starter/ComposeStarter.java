@@ -154,7 +154,7 @@ public record ComposeStarter(Path directory, Map<String, String> environment) {
 
     private AdaptedStack adapt(StackRequest request, boolean hasFirewalls) {
         return StackAdapter.adapt(
-                new ReferencedFiles(directory, environment, Map.of(), new ArrayList<>()), request, hasFirewalls);
+                new ReferencedFiles(directory, environment, new ArrayList<>()), request, hasFirewalls);
     }
 
     private void writeNew(String file, String text) {

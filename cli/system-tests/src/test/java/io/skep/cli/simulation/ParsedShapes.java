@@ -9,6 +9,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.provider.FakeCloudProvider;
 import io.skep.plans.provider.ProviderBlocks;
 import io.skep.plans.simulated.Fate;
+import io.skep.plans.testing.TemporaryTopology;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,9 @@ final class ParsedShapes {
 
     private static Parsed parse(String text) {
         Diagnostics problems = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
-                .withProviders(new ProviderBlocks(new FakeCloudProvider(Fate.NONE)))
-                .read(DIRECTORY, Map.of("main.hcl", text), Map.of(), List.of());
+        TopologyReader reader = new TopologyReader(COMPONENTS.blocks(), TopologyShape.ENVIRONMENT, problems)
+                .withProviders(new ProviderBlocks(new FakeCloudProvider(Fate.NONE)));
+        Optional<Topology> topology = TemporaryTopology.read(reader, "simulated", Map.of("main.hcl", text), List.of());
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(text + problems.list());
         }

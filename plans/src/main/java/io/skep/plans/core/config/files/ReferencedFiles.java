@@ -15,10 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * Reads the files that blocks refer to, such as Compose files, relative to the topology's directory. If the topology
- * comes from a saved plan that contains a document, uses the saved text instead of the file.
- */
+/** Reads the files that blocks refer to, such as Compose files, relative to the topology's directory. */
 public final class ReferencedFiles implements Beside {
 
     /**
@@ -29,7 +26,6 @@ public final class ReferencedFiles implements Beside {
 
     private final Path directory;
     private final Map<String, String> environment;
-    private final Map<String, String> savedSources;
     private final List<SourceFile> loadedFiles;
     private final SortedMap<String, SourceFile> documents = new TreeMap<>();
     private final Set<Path> read = ConcurrentHashMap.newKeySet();
@@ -38,17 +34,11 @@ public final class ReferencedFiles implements Beside {
     /**
      * Creates a reader for the given directory.
      *
-     * @param savedSources the sources of a saved plan, or an empty map if the topology is loaded from disk
      * @param loadedFiles the list that loaded documents are added to, so that diagnostics can quote them
      */
-    public ReferencedFiles(
-            Path directory,
-            Map<String, String> environment,
-            Map<String, String> savedSources,
-            List<SourceFile> loadedFiles) {
+    public ReferencedFiles(Path directory, Map<String, String> environment, List<SourceFile> loadedFiles) {
         this.directory = directory;
         this.environment = Map.copyOf(environment);
-        this.savedSources = Map.copyOf(savedSources);
         this.loadedFiles = loadedFiles;
     }
 
@@ -69,8 +59,7 @@ public final class ReferencedFiles implements Beside {
         if (cached != null) {
             return cached;
         }
-        String text = savedSources.get(NAME_PREFIX + path);
-        SourceFile document = new SourceFile(path, text == null ? UserFiles.readText(directory.resolve(path)) : text);
+        SourceFile document = new SourceFile(path, UserFiles.readText(directory.resolve(path)));
         documents.put(path, document);
         loadedFiles.add(document);
         return document;

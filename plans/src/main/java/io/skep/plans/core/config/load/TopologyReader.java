@@ -16,7 +16,6 @@ import io.skep.plans.core.config.eval.expression.Policy;
 import io.skep.plans.core.config.files.LocalEnvironment;
 import io.skep.plans.core.config.files.OtherToolsFormats;
 import io.skep.plans.core.config.files.ReferencedFiles;
-import io.skep.plans.core.config.files.ShippedModules;
 import io.skep.plans.core.config.files.TopologyFiles;
 import io.skep.plans.core.config.files.TopologyShapes;
 import io.skep.plans.core.config.files.VariableValueCollector;
@@ -182,8 +181,7 @@ public final class TopologyReader {
                         absolutePath,
                         declarations,
                         collectVariableValues(absolutePath, topologyFiles, declarations, inputs),
-                        path -> topologyFiles.readModule(absolutePath, path),
-                        Map.of())
+                        path -> topologyFiles.readModule(absolutePath, path))
                 .create(new PlannedValues(Optional.of(values)), diagnostics)
                 .expressionSession();
     }
@@ -200,8 +198,7 @@ public final class TopologyReader {
                 sources,
                 declarations,
                 collectVariableValues(directory, topologyFiles, declarations, inputs),
-                path -> topologyFiles.readModule(directory, path),
-                Map.of());
+                path -> topologyFiles.readModule(directory, path));
     }
 
     /**
@@ -221,51 +218,22 @@ public final class TopologyReader {
         return readModules(
                 directory,
                 ModuleSources.pinned(
-                        new ReferencedFiles(directory, environment, Map.of(), files),
-                        new ModuleCache(directory)::isIntact));
-    }
-
-    /**
-     * Loads a topology from saved sources.
-     *
-     * @param directory the topology's directory, against which {@code file} and similar functions resolve paths
-     * @param savedValues the saved values of variables
-     * @param inputs the inputs for the remaining variables, which are the sensitive ones
-     */
-    public Optional<Topology> read(
-            Path directory,
-            Map<String, String> sources,
-            Map<String, Value> savedValues,
-            Collection<VariableInput> inputs) {
-        List<SourceFile> savedFiles = registerSources(sources);
-        List<SourceFile> documents = filesIn("", savedFiles);
-        Declarations declarations = parseDeclarations(documents);
-        Function<String, List<SourceFile>> modules = path -> {
-            List<SourceFile> saved = filesIn(path, savedFiles);
-            return saved.isEmpty() && path.startsWith(ShippedModules.PREFIX)
-                    ? new TopologyFiles(types, files, diagnostics).readModule(directory, path)
-                    : saved;
-        };
-        return evaluate(
-                directory,
-                documents,
-                declarations,
-                collectVariableValues(directory, declarations, savedValues, inputs),
-                modules,
-                sources);
+                        new ReferencedFiles(directory, environment, files), new ModuleCache(directory)::isIntact));
     }
 
     /**
      * Returns the plaintext values of the sensitive variables, for re-evaluating sensitive expressions. Variables with
-     * neither a value nor a default are omitted. The arguments are the same as for {@link #read(Path, Map, Map,
-     * Collection)}.
+     * neither a value nor a default are omitted.
+     *
+     * @param directory the topology's directory, against which {@code file} and similar functions resolve paths
+     * @param savedValues the values of the variables that are not sensitive
      */
     public SortedMap<String, Value> readSensitiveVariables(
             Path directory,
             Map<String, String> sources,
             Map<String, Value> savedValues,
             Collection<VariableInput> inputs) {
-        Declarations declarations = parseDeclarations(filesIn("", registerSources(sources)));
+        Declarations declarations = parseDeclarations(rootFiles(registerSources(sources)));
         Map<String, VariableValue> variableValues = collectVariableValues(directory, declarations, savedValues, inputs);
         EvaluationState evaluation = new EvaluationState(new Evaluator(Functions.in(directory)), diagnostics);
         Variables variables = new Variables(declarations.variables(), variableValues, ModuleLocation.ROOT, evaluation);
@@ -286,12 +254,11 @@ public final class TopologyReader {
             List<SourceFile> sources,
             Declarations declarations,
             Map<String, VariableValue> variableValues,
-            Function<String, List<SourceFile>> modules,
-            Map<String, String> savedSources) {
+            Function<String, List<SourceFile>> modules) {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        Evaluations evaluations = evaluations(directory, declarations, variableValues, modules, savedSources);
+        Evaluations evaluations = evaluations(directory, declarations, variableValues, modules);
         unsetVariables = UnsetVariable.findAll(declarations.variables(), variableValues.keySet());
         Topology first = evaluate(evaluations, sources, new PlannedValues(Optional.empty()), diagnostics);
         shownCount = diagnostics.list().size();
@@ -344,16 +311,13 @@ public final class TopologyReader {
             Path directory,
             Declarations declarations,
             Map<String, VariableValue> variableValues,
-            Function<String, List<SourceFile>> modules,
-            Map<String, String> savedSources) {
+            Function<String, List<SourceFile>> modules) {
         String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
         ReferencedFiles referencedFiles =
-                new ReferencedFiles(directory, environment, savedSources, files).withSecretFiles(secretFiles);
+                new ReferencedFiles(directory, environment, files).withSecretFiles(secretFiles);
         Functions functions =
                 Functions.in(directory, new LocalEnvironment(environment, directory, referencedFiles::noteRead));
-        // A saved plan contains the files of the fetched modules, so it does not need the module cache.
-        ModuleSources sources = ModuleSources.pinned(
-                referencedFiles, savedSources.isEmpty() ? new ModuleCache(directory)::isIntact : _ -> true);
+        ModuleSources sources = ModuleSources.pinned(referencedFiles, new ModuleCache(directory)::isIntact);
         ModuleDirectories directories = new ModuleDirectories(sources, modules, this::parseDeclarations);
         if (declarations.isTerraformRoot()) {
             directories.add(TerraformModules.read(directory));
@@ -399,16 +363,9 @@ public final class TopologyReader {
         return documents;
     }
 
-    /**
-     * Returns the source files that belong to a directory. Files in the topology's own directory have no path prefix.
-     */
-    private static List<SourceFile> filesIn(String directory, List<SourceFile> sources) {
-        return sources.stream()
-                .filter(source -> {
-                    int slash = source.name().lastIndexOf('/');
-                    return (slash < 0 ? "" : source.name().substring(0, slash)).equals(directory);
-                })
-                .toList();
+    /** Returns the source files in the topology's own directory, whose names have no path prefix. */
+    private static List<SourceFile> rootFiles(List<SourceFile> sources) {
+        return sources.stream().filter(source -> !source.name().contains("/")).toList();
     }
 
     private Map<String, VariableValue> collectVariableValues(

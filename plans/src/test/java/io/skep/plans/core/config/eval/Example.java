@@ -13,8 +13,8 @@ import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Labels;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
+import io.skep.plans.testing.TemporaryTopology;
 import io.skep.plans.text.value.Values;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class Example {
     }
 
     Optional<Topology> read() {
-        return new TopologyReader(TYPES, Map.of(), diagnostics).read(Path.of("demo"), sources, Map.of(), inputs);
+        return TemporaryTopology.read(new TopologyReader(TYPES, Map.of(), diagnostics), "demo", sources, inputs);
     }
 
     /** Returns the diagnostics in the order reported. Fails if the topology is valid. */

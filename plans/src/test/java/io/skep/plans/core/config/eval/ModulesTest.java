@@ -278,11 +278,7 @@ class ModulesTest {
                 .orElseThrow(() -> new AssertionError(diagnostics.list().toString()));
 
         assertThat(topology.outputs().get("here")).isEqualTo(Values.text("modules/shop"));
-        Topology reloaded = new TopologyReader(Example.TYPES, Map.of(), diagnostics)
-                .read(directory.resolve("elsewhere"), topology.sources(), topology.variables(), List.of())
-                .orElseThrow(() -> new AssertionError(diagnostics.list().toString()));
-        assertThat(reloaded.resources()).isEqualTo(topology.resources());
-        assertThat(reloaded.digest()).isEqualTo(topology.digest());
+        assertThat(topology.sources()).containsKeys("main.hcl", "modules/shop/main.hcl");
     }
 
     @Test

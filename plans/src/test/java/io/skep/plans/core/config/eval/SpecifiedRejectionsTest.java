@@ -33,9 +33,9 @@ class SpecifiedRejectionsTest {
             {"locals": {"a": {"${1}": 1, "1": 2}}} ## 1:30: Duplicate object key; Two elements produce the key "1". Each key
             """)
     void rejects_invalid_json_syntax(String text, String problem) {
-        assertThat(new Example().with("t.json", text).problems())
+        assertThat(new Example().with("topology.json", text).problems())
                 .first()
                 .asString()
-                .startsWith("t.json:" + problem);
+                .startsWith("topology.json:" + problem);
     }
 }

@@ -36,7 +36,7 @@ class ModuleLockTest {
 
     private ModuleLock read(String text, String charset) throws IOException {
         Files.writeString(directory.resolve("skep.lock"), text, Charset.forName(charset));
-        return ModuleLock.read(new ReferencedFiles(directory, Map.of(), Map.of(), new ArrayList<>()));
+        return ModuleLock.read(new ReferencedFiles(directory, Map.of(), new ArrayList<>()));
     }
 
     @Test

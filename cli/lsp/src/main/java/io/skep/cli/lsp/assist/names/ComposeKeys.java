@@ -67,7 +67,7 @@ record ComposeKeys(ModuleSketch module, DocumentSource documents) {
     /** Merges the files and what they include. Their problems are left to the background checks. */
     private Mapping load(List<String> paths) {
         Diagnostics ignored = new Diagnostics();
-        ReferencedFiles files = new ReferencedFiles(module.directory(), Map.of(), Map.of(), new ArrayList<>());
+        ReferencedFiles files = new ReferencedFiles(module.directory(), Map.of(), new ArrayList<>());
         ComposeReader reader = new ComposeReader(files, ignored, new DeployDifferences(paths, ignored));
         SensitiveMarks marks = new SensitiveMarks(/* enabled= */ false);
         ComposeVariables none =

@@ -96,8 +96,7 @@ public final class TopologySketches {
     Optional<ModuleSketch> calledBy(BlockSketch call, ModuleSketch caller) {
         Path base = caller.directory();
         // Accept every cached module without verifying it, because its files are only described and never evaluated.
-        ModuleSources sources =
-                ModuleSources.pinned(new ReferencedFiles(base, Map.of(), Map.of(), new ArrayList<>()), _ -> true);
+        ModuleSources sources = ModuleSources.pinned(new ReferencedFiles(base, Map.of(), new ArrayList<>()), _ -> true);
         return sourceBlock(call)
                 .flatMap(block -> sources.directory(block, "", _ -> {}))
                 .map(path -> module(base, path));
