@@ -8,7 +8,6 @@ import io.skep.plans.core.model.order.StepGraph.Node;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.release.ReleaseRecord;
 import io.skep.swarm.service.rollout.BringImage;
-import io.skep.swarm.service.rules.Ordering;
 import java.util.List;
 import java.util.Map;
 
@@ -34,9 +33,15 @@ public final class ReleaseRules implements OrderRule {
     }
 
     private static void order(StepGraph graph, Class<? extends Step> earlier, Class<? extends Step> later) {
-        List<Node> waiting = Ordering.stepsOf(graph, later);
-        for (Node first : Ordering.stepsOf(graph, earlier)) {
+        List<Node> waiting = stepsOf(graph, later);
+        for (Node first : stepsOf(graph, earlier)) {
             waiting.forEach(second -> graph.require(second, first));
         }
+    }
+
+    private static List<Node> stepsOf(StepGraph graph, Class<? extends Step> type) {
+        return graph.steps().stream()
+                .filter(node -> type.isInstance(node.step()))
+                .toList();
     }
 }
