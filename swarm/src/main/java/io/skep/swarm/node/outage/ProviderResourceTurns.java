@@ -11,6 +11,7 @@ import io.skep.plans.resource.Kinds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Orders a Terraform provider's resources that serve a host, such as DNS records and disk attachments, around that
@@ -37,21 +39,36 @@ final class ProviderResourceTurns {
 
     private final StepGraph graph;
     private final PlanContext context;
-    private final Map<Address, List<Node>> stepsByTarget;
+    /** The steps that may connect to each host. */
+    private final Map<Address, List<Node>> stepsByHost = new HashMap<>();
     /** The first disruptive step of each node, such as its drain. */
     private final List<Node> disruptions = new ArrayList<>();
 
     ProviderResourceTurns(StepGraph graph, PlanContext context) {
         this.graph = graph;
         this.context = context;
-        this.stepsByTarget = graph.steps().stream()
-                .collect(Collectors.groupingBy(node -> node.step().target()));
+        for (Node step : graph.steps()) {
+            hostsOf(step)
+                    .forEach(host -> stepsByHost
+                            .computeIfAbsent(host, _ -> new ArrayList<>())
+                            .add(step));
+        }
         for (Address host : context.addresses(Kinds.HOST)) {
             graph.steps(host.node()).stream()
                     .filter(node -> node.isDisruptive())
                     .findFirst()
                     .ifPresent(disruptions::add);
         }
+    }
+
+    /** A step that admits a host to the firewalls or to a mesh has a shared target, but its resource depends on the host. */
+    private Stream<Address> hostsOf(Node step) {
+        Address resource = step.step().address();
+        boolean completesOwnResource = !Kinds.isFromProvider(resource.kind())
+                && context.change(resource).builds()
+                && step.equals(graph.steps(resource).getLast());
+        Stream<Address> needed = completesOwnResource ? context.dependencies(resource).stream() : Stream.of();
+        return Stream.concat(Stream.of(step.step().target()), needed).filter(address -> address.is(Kinds.HOST));
     }
 
     /** Adds the edges for the given resources, each of which must have steps. */
@@ -164,7 +181,7 @@ final class ProviderResourceTurns {
         if (hosts.size() == 1) {
             // A disk, an address or a firewall rule of one host is there before the host is set up.
             Address host = hosts.first();
-            graph.preferAll(stepsByTarget.getOrDefault(host, List.of()), last);
+            graph.preferAll(stepsByHost.getOrDefault(host, List.of()), last);
             List<Node> node = graph.steps(host.node());
             if (!hostSteps.isEmpty() && !node.isEmpty() && graph.comesAfter(node.getLast(), last)) {
                 return; // the next batch waits for the node

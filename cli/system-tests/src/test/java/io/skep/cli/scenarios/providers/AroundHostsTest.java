@@ -112,6 +112,19 @@ class AroundHostsTest {
         project.run(0, "plan", "-detailed-exitcode", NEW_IMAGE);
     }
 
+    /** An Elastic IP takes the former address away, so a step that connects too early waits for that one in vain. */
+    @Test
+    void no_step_connects_to_a_new_host_before_its_attachments_exist() throws IOException {
+        project.write(FLEET.replace("engine {}", "engine {}\nfirewall {}") + TARGETS);
+
+        plan();
+        assertOrder("fake_object.target[a]/ApplyObject", "firewall_member.w[a]/admit-member");
+
+        project.run(0, "apply", "next.plan");
+        plan(NEW_IMAGE);
+        assertOrder("fake_object.target[a]/ApplyObject", "firewall_member.w[a]/admit-member");
+    }
+
     @Test
     void a_record_that_moves_down_an_index_is_destroyed_before_it_is_created_again() throws IOException {
         project.write("""
