@@ -266,7 +266,11 @@ final class Slots {
                     "swap_names; umount @");
             add(
                     "/mnt/fresh",
-                    () -> rarely(mount("/mnt/fresh", "/dev/site/c", pick("noatime", "nodev")), "device", "/dev/site/d"),
+                    () -> rarely(
+                            mount("/mnt/fresh", "/dev/site/c", pick("noatime", "nodev"))
+                                    .with("format", true),
+                            "device",
+                            "/dev/site/d"),
                     "umount @");
             add(
                     "/srv/new.swap",

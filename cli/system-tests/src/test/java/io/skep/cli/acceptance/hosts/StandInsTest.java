@@ -295,7 +295,10 @@ class StandInsTest {
         assertThat(asRoot("systemctl is-active skep-firewall")).containsExactly("active");
         assertOnlyTheListedPortIsOpen();
         assertThat(asRoot(standIn.proof)).isNotEmpty();
-        assertThat(skep.succeed("doctor")).doesNotContain("AppArmor");
+        // A swarm's only manager comes back without peers for its gossip. Its workers look for it once a minute.
+        Await.that("doctor finds no error")
+                .within(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(skep.succeed("doctor")).doesNotContain("AppArmor"));
 
         // Rules that nobody confirms are undone by a service, which a security module confines.
         asRoot("trial=$(sed s/8080/8082/ /etc/skep/firewall/rules.nft | sh /etc/skep/firewall/control try)"

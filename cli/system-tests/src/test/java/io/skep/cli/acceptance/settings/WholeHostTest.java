@@ -169,7 +169,9 @@ class WholeHostTest {
                     echo earlier > /etc/motd
                     """);
             Await.that("SSH responds").untilAsserted(() -> new OwnKernelHost(machine, "old").exec("true"));
-            assertThat(skep.succeed("apply", "-auto-approve")).containsPattern("- earlier\\s+\\+ hello");
+            assertThat(skep.succeed("apply", "-auto-approve"))
+                    .contains("content = (sensitive value) -> \"hello\\n\"")
+                    .doesNotContain("earlier");
 
             for (String mistake : List.of(
                     "directory \"a\" { path = \"/srv/a\"  owner = \"anne\" }",
