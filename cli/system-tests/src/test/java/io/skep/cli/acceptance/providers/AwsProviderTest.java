@@ -60,7 +60,8 @@ class AwsProviderTest {
               swarm { role = each.key }
             }
 
-            swarm {}
+            # The emulator's VPC has a range for testing, which skep takes for a public one.
+            swarm { encrypt_data_path = false }
 
             output "volume" { value = aws_ebs_volume.data.id }
             output "elastic_ip" { value = aws_eip.mail.public_ip }
