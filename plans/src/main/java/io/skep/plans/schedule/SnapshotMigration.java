@@ -1,6 +1,6 @@
 package io.skep.plans.schedule;
 
-/** Recognizes the snapshots that releases up to 0.7.0 took of a volume in use, without checking it for changes. */
+/** Recognizes the snapshots that releases up to 0.7.0 took while the volume may have been in use. */
 final class SnapshotMigration {
     private SnapshotMigration() {}
 
