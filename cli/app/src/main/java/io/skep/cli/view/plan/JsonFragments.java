@@ -3,6 +3,7 @@ package io.skep.cli.view.plan;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.terminal.NextStepFormat;
 import io.skep.cli.view.brief.Creations;
+import io.skep.cli.view.diff.InducedCauses;
 import io.skep.plans.core.deferral.Deferral;
 import io.skep.plans.core.deferral.Omissions;
 import io.skep.plans.core.deferral.OmittedChange;
@@ -21,6 +22,7 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the JSON fragments that the JSON lines output and the plan document share. Names follow Terraform's. */
@@ -124,8 +126,13 @@ public final class JsonFragments {
                         : "";
             case Change.Replace replace ->
                 switch (replace.cause()) {
-                    case DIFFERENCES, NEEDS ->
-                        "cannot be changed in place: " + String.join(", ", replacePaths(replace.differences()));
+                    case DIFFERENCES ->
+                        replace.differences().stream()
+                                .filter(difference -> difference.forcesReplacement()
+                                        && difference.inducedBy().isEmpty())
+                                .map(Difference::path)
+                                .collect(Collectors.joining(", ", "cannot be changed in place: ", ""));
+                    case NEEDS -> String.join("; ", InducedCauses.describe(replace.address(), replace.differences()));
                     case REQUESTED -> "it was requested with -replace";
                     case TAINTED -> "its creation failed";
                     case TRIGGERED -> "a dependency in replace_triggered_by changes";

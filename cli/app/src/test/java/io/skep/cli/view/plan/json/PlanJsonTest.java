@@ -6,6 +6,7 @@ import io.skep.cli.context.SkepVersion;
 import io.skep.cli.view.plan.SamplePlans;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.InducedBy;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
@@ -60,5 +61,34 @@ class PlanJsonTest {
                 .contains("\"replace_paths\":[\"name\"]")
                 .contains(
                         "\"action_reason\":\"replace_because_cannot_update\",\"why\":\"cannot be changed in place: name\"");
+    }
+
+    @Test
+    void names_the_dependency_that_causes_a_replacement() {
+        assertThat(renderNodeReplacement(Change.Cause.NEEDS, replaced("host.b"), replaced("engine.b")))
+                .contains("\"why\":\"its host is replaced\"");
+    }
+
+    @Test
+    void does_not_list_a_dependency_among_the_attributes_that_cannot_change() {
+        Difference name = new Difference("name", Values.text("a"), Values.text("b"), true);
+
+        assertThat(renderNodeReplacement(Change.Cause.DIFFERENCES, name, replaced("host.b")))
+                .contains("\"why\":\"cannot be changed in place: name\"");
+    }
+
+    private static Difference replaced(String dependency) {
+        return new InducedBy(dependency, InducedBy.Event.REPLACED).at("needs").replacing();
+    }
+
+    private static String renderNodeReplacement(Change.Cause cause, Difference... differences) {
+        Plan plan = SamplePlans.plan(new Change.Replace(
+                Address.parse("node.b"),
+                SamplePlans.entries("name", Values.text("a")),
+                SamplePlans.entries("name", Values.text("b")),
+                List.of(differences),
+                false,
+                cause));
+        return PlanJson.renderPlan(plan, Optional.empty());
     }
 }
