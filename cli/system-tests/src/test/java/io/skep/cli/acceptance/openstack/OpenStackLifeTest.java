@@ -40,6 +40,7 @@ class OpenStackLifeTest {
                 flavor        = "m1.small"
                 floating_pool = var.floating_pool
                 ssh_from      = var.ssh_from
+                open_ports    = ["8080"]
               }
               engine {}
               swarm { role = "worker" }
