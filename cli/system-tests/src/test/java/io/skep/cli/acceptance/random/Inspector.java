@@ -32,6 +32,8 @@ final class Inspector {
     /** The effects under which a service with several tasks always has one that runs. */
     private static final Set<String> GRADUAL_EFFECTS = Set.of("restart", "reschedule", "scale_down");
 
+    private static final List<String> KEY_FILES = List.of(".skep/keys/lab_ed25519", ".skep/keys/swarm_unlock_key");
+
     private final RandomLab lab;
     private final EngineEvents events;
     private final BalancedClients clients;
@@ -57,11 +59,11 @@ final class Inspector {
         }
     }
 
-    /** Searches the outputs, the state and its journals. Only skep's SSH key may hold a private key. */
+    /** Searches the outputs, the state and its journals. Only the files in which skep keeps a key may hold one. */
     void checkSecrets(Path... directories) throws IOException {
         for (Path directory : directories) {
             SECRETS.scanFiles(directory).stream()
-                    .filter(file -> !file.getFileName().toString().equals("lab_ed25519"))
+                    .filter(file -> KEY_FILES.stream().noneMatch(file::endsWith))
                     .forEach(file -> violated.accept("NoSecretsExposed", file + " has a secret"));
         }
     }
