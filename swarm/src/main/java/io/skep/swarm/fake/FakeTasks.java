@@ -169,7 +169,7 @@ final class FakeTasks {
 
     /** A simulated node passes these states at once. A task that is put in one stays there, as after a full disk. */
     private static boolean isLostByItsNode(JsonNode task) {
-        return Set.of("assigned", "accepted").contains(state(task));
+        return new SwarmTask(task).isUntouchedByItsNode();
     }
 
     private String outcomeOf(JsonNode task) {
@@ -205,6 +205,7 @@ final class FakeTasks {
             setStatus(task, "orphaned", "");
         } else if (!isWanted(task)
                 && !hasEnded(task)
+                && !isLostByItsNode(task)
                 && (awaitsNode(task) || isReady(nodeOf(task)))
                 && !shutdowns.signal(new SwarmTask(task))) {
             setStatus(task, "shutdown", "");

@@ -190,7 +190,11 @@ public record SwarmTask(JsonNode json, Optional<TaskCause> cause) {
 
     /** Returns whether the task has a node and should run, but the node has not begun to prepare it. */
     public boolean awaitsItsNode() {
-        return shouldRun() && Set.of("assigned", "accepted").contains(state());
+        return shouldRun() && isUntouchedByItsNode();
+    }
+
+    public boolean isUntouchedByItsNode() {
+        return Set.of("assigned", "accepted").contains(state());
     }
 
     /** Returns whether the task has been told to stop, still runs, and has a long grace period to do so. */

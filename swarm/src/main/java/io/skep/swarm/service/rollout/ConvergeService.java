@@ -21,11 +21,13 @@ import io.skep.swarm.engineapi.document.SwarmService;
 import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.manager.ManagerPoll;
 import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeOutputs;
 import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.service.task.GraceWait;
 import io.skep.swarm.service.writer.WriterUpdate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,9 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     /** The start of a sentence that {@link #forceAdvice} completes, for a task that its node never began to prepare. */
     private static final String STALLED =
             "An engine that could not record a task, as on a full disk, does not try again. Once the node works";
+
+    private static final String LOST = "The engine on %1$s has lost a task of %2$s, as it can on a full disk. The task"
+            + " holds its ports and reservations there. Make sure that the disk has room, and run `skep restart %1$s`.";
 
     @Override
     public String title() {
@@ -87,7 +92,14 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             return failure;
         }
         List<NextStep> steps = new ArrayList<>(failure.nextSteps().isEmpty() ? List.of(FIX) : failure.nextSteps());
-        steps.add(releaseAdvice(context, desired));
+        try {
+            steps.addAll(0, Managers.executeOnce(context, manager -> lostTaskAdvice(context, manager)));
+            steps.add(Managers.executeOnce(context, manager -> releaseAdvice(context, manager, desired)));
+        } catch (RemoteException e) {
+            context.warnNow(
+                    CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + FailureMessage.of(e));
+            steps.add(NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now."));
+        }
         return failure.advising(steps);
     }
 
@@ -101,27 +113,36 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 .filter(OneShot::isInFirstRun);
     }
 
+    /** Returns advice for each node that never began a task of the service, and does not end it either. */
+    private List<NextStep> lostTaskAdvice(ApplyContext context, EngineReader manager)
+            throws RemoteException, InterruptedException {
+        Instant overdue = context.now().minus(RolloutMonitor.SCHEDULING_TIMEOUT);
+        Set<String> nodeIds = SwarmTask.ofService(
+                        manager, SwarmService.require(manager, dockerName()).id())
+                .stream()
+                .filter(task -> task.isUnwanted() && task.isUntouchedByItsNode())
+                .filter(task -> task.since().filter(overdue::isAfter).isPresent())
+                .map(SwarmTask::nodeId)
+                .collect(Collectors.toSet());
+        return manager.nodes().stream()
+                .filter(node -> node.isReady() && nodeIds.contains(node.id()))
+                .map(node -> NextStep.manual(LOST.formatted(NodeOutputs.nameOf(context, node), dockerName())))
+                .toList();
+    }
+
     /** Returns advice for a failed rollout: what is serving now. */
-    private NextStep releaseAdvice(ApplyContext context, ServiceSpec desired) throws InterruptedException {
-        try {
-            return Managers.executeOnce(context, manager -> {
-                SwarmService service = SwarmService.require(manager, dockerName());
-                List<SwarmTask> running = SwarmTask.ofService(manager, service.id()).stream()
-                        .filter(SwarmTask::runsAsDesired)
-                        .toList();
-                long desiredCount = service.replicas()
-                        .orElse(RolloutSnapshot.of(
-                                        context, manager, service, desired, awaitedReplicas(desired), Map.of())
-                                .desiredCount());
-                boolean hasKeptRelease = KeptRelease.allServices(manager, context.ownership()).stream()
-                        .anyMatch(kept -> kept.name().equals(dockerName()));
-                return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount, hasKeptRelease).toStep();
-            });
-        } catch (RemoteException e) {
-            context.warnNow(
-                    CHECK_SKIPPED, "the tasks of " + dockerName() + " could not be read: " + FailureMessage.of(e));
-            return NextStep.manual("Run `skep ps " + dockerName() + "` to see what is serving now.");
-        }
+    private NextStep releaseAdvice(ApplyContext context, EngineReader manager, ServiceSpec desired)
+            throws RemoteException, InterruptedException {
+        SwarmService service = SwarmService.require(manager, dockerName());
+        List<SwarmTask> running = SwarmTask.ofService(manager, service.id()).stream()
+                .filter(SwarmTask::runsAsDesired)
+                .toList();
+        long desiredCount = service.replicas()
+                .orElse(RolloutSnapshot.of(context, manager, service, desired, awaitedReplicas(desired), Map.of())
+                        .desiredCount());
+        boolean hasKeptRelease = KeptRelease.allServices(manager, context.ownership()).stream()
+                .anyMatch(kept -> kept.name().equals(dockerName()));
+        return new ReleaseAdvice(service, ServiceSpec.of(spec), running, desiredCount, hasKeptRelease).toStep();
     }
 
     /** Waits until the service converges. Unlike {@link #run}, this adds no advice about a release, so it also suits a restart or a rollback. */

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class RolloutMonitor {
 
     static final Duration STABILITY_PERIOD = Duration.ofSeconds(5);
-    private static final Duration SCHEDULING_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration SCHEDULING_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration MIN_POLL_DELAY = Duration.ofMillis(250);
     private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
 

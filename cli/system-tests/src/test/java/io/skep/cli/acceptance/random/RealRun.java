@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -47,6 +48,7 @@ final class RealRun implements AutoCloseable {
     private static final String STALLED = "An engine that could not record a task";
     private static final Pattern FORCE =
             Pattern.compile("(?:docker service update --force |skep restart -service=)(\\w+)");
+    private static final Pattern RESTART = Pattern.compile("has lost a task of [^`]*`skep restart (\\w+)`");
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
     private static final Pattern TAG = Pattern.compile("(?<=:tag-(db|web)=)\\d+");
     private static final Pattern STEP = Pattern.compile("\"state\":\"(started|done)\"");
@@ -150,6 +152,11 @@ final class RealRun implements AutoCloseable {
      * whatever edits are pending.
      */
     private boolean runCommand(List<String> words) throws Exception {
+        execute(words);
+        return words.getFirst().equals("drain") || words.getFirst().equals("stop") || inspect(false);
+    }
+
+    private void execute(List<String> words) throws Exception {
         String name = words.getFirst();
         if (name.equals("stop") || name.equals("restart")) {
             faults.keepDiskAtShutdown(words.get(1));
@@ -162,7 +169,6 @@ final class RealRun implements AutoCloseable {
         if (result.exitCode() != 0 && result.exitCode() != ExitCode.REFUSED.number()) {
             violated("RefusedEarly", name + " failed without a fault");
         }
-        return name.equals("drain") || name.equals("stop") || inspect(false);
     }
 
     /** Checks an apply of an outage. The swarm must converge once the host has returned or is gone. */
@@ -286,7 +292,11 @@ final class RealRun implements AutoCloseable {
         boolean planned = done && !episode.struck().isEmpty();
         for (int attempt = 0; attempt < MAX_ATTEMPTS && !done; attempt++) {
             Result result = apply(Operation.apply(shape)).orElseThrow();
-            if (result.exitCode() != 0 && result.text().contains(NO_CAPACITY)) {
+            Matcher restart = RESTART.matcher(result.text());
+            if (result.exitCode() != 0 && restart.find()) {
+                log("restarting " + restart.group(1) + ", as advised");
+                execute(List.of("restart", restart.group(1), "-auto-approve"));
+            } else if (result.exitCode() != 0 && result.text().contains(NO_CAPACITY)) {
                 result = applyOnceWithStopFirst();
             } else if (result.exitCode() != 0 && result.text().contains(WAIT_FOR_ELECTION)) {
                 awaitLeader();
