@@ -67,8 +67,8 @@ final class FakeOrchestrator {
     /** Ends the tasks on a node whose engine restarts. */
     void stopOn(String nodeId) {
         store.list("tasks").stream()
-                .filter(task ->
-                        FakeTasks.isRunning(task) && FakeTasks.nodeOf(task).equals(nodeId))
+                .filter(task -> FakeTasks.isRunning(task) || FakeTasks.isLostByItsNode(task))
+                .filter(task -> FakeTasks.nodeOf(task).equals(nodeId))
                 .forEach(task -> tasks.setStatus(task, "failed", "task: non-zero exit (137)"));
     }
 

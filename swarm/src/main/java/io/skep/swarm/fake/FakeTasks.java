@@ -167,8 +167,8 @@ final class FakeTasks {
         return hasEnded(task);
     }
 
-    /** A simulated node passes these states at once. A task that is put in one stays there, as after a full disk. */
-    private static boolean isLostByItsNode(JsonNode task) {
+    /** A simulated node passes these states at once. A task that is put in one stays there until its engine restarts, as after a full disk. */
+    static boolean isLostByItsNode(JsonNode task) {
         return new SwarmTask(task).isUntouchedByItsNode();
     }
 

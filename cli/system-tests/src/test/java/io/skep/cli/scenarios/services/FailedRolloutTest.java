@@ -88,6 +88,51 @@ class FailedRolloutTest {
         assertThat(fleet.runSuccessfully("plan").contains("No changes")).isTrue();
     }
 
+    /** A real engine leaves a task "accepted" for good if its disk was full, even after the swarm has given the task up. */
+    @Test
+    void an_update_that_a_lost_task_blocks_names_the_restart_that_frees_its_port() throws IOException {
+        Fleet fleet = new Fleet(directory, """
+                service "web" {
+                  image    = "web:1"
+                  replicas = 3
+                  update { order = "start-first" }
+                  port {
+                    target    = 80
+                    published = 80
+                    mode      = "host"
+                  }
+                }""");
+        String node = fleet.swarm().objects("nodes").stream()
+                .filter(each -> each.at("/Description/Hostname").asString().equals("w-1"))
+                .findFirst()
+                .orElseThrow()
+                .path("ID")
+                .asString();
+        fleet.edit("replicas = 3", "replicas = 2");
+        String task = fleet.swarm().objects("tasks").stream()
+                .filter(each -> each.path("NodeID").asString().equals(node))
+                .findFirst()
+                .orElseThrow()
+                .path("ID")
+                .asString();
+        fleet.swarm()
+                .byHand(
+                        "tasks",
+                        task,
+                        entry -> entry.putObject("Status")
+                                .put("State", "accepted")
+                                .put("Timestamp", fleet.clock.now().toString()));
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        fleet.edit("web:1", "web:2");
+        assertThat(fleet.runExpecting(11, "apply", "-auto-approve").replaceAll("\\s+", " "))
+                .containsOnlyOnce("has lost a task of web")
+                .containsPattern("The engine on (\\S+) has lost a task .* restart \\1`");
+
+        fleet.runSuccessfully("restart", "host.w[1]", "-auto-approve");
+        fleet.runSuccessfully("apply", "-auto-approve");
+    }
+
     @Test
     void going_back_from_an_update_that_found_no_node_keeps_the_old_tasks() throws IOException {
         Fleet fleet = new Fleet(
