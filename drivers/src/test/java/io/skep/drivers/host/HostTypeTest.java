@@ -158,7 +158,7 @@ class HostTypeTest {
         assertThat(HostType.nameOf(block(ALPHA, "fake", Entries.NONE))).isEqualTo("alpha");
         assertThat(HostType.nameOf(block(Address.ofKey("host", "w", "charlie"), "fake", Entries.NONE)))
                 .isEqualTo("charlie");
-        assertThat(HostType.nameOf(block(Address.ofIndex("host", "w", 2), "fake", Entries.NONE)))
+        assertThat(HostType.nameOf(block(Address.of("host", "w").instance(2), "fake", Entries.NONE)))
                 .isEqualTo("w-2");
         EvaluatedBlock plain = block(ALPHA, "fake", Entries.NONE);
         EvaluatedBlock named = new EvaluatedBlock(

@@ -38,11 +38,6 @@ public record Address(String module, String kind, String name, Optional<String> 
         return of(kind, name).instance(key);
     }
 
-    /** Returns the address of a {@code count} instance. */
-    public static Address ofIndex(String kind, String name, int index) {
-        return of(kind, name).instance(index);
-    }
-
     /** Parses the format of {@link #toString}. Throws {@link IllegalArgumentException} for anything else. */
     public static Address parse(String text) {
         Matcher matcher = ADDRESS.matcher(text);

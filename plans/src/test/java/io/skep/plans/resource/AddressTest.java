@@ -39,8 +39,8 @@ class AddressTest {
 
     @Test
     void instances_of_count_are_ordered_as_numbers() {
-        TreeSet<Address> ordered = new TreeSet<>(
-                List.of(Address.ofIndex("host", "w", 10), Address.ofIndex("host", "w", 2), Address.of("engine", "z")));
+        TreeSet<Address> ordered = new TreeSet<>(List.of(
+                Address.of("host", "w").instance(10), Address.of("host", "w").instance(2), Address.of("engine", "z")));
 
         assertThat(ordered).hasToString("[engine.z, host.w[2], host.w[10]]");
     }

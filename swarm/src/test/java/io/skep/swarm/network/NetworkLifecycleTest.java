@@ -132,7 +132,8 @@ class NetworkLifecycleTest {
 
     @Test
     void a_network_can_be_moved_only_if_its_name_is_unchanged() {
-        assertThat(type.moveRestriction(Address.ofIndex("network", "n", 0), Address.ofKey("network", "n", "0"), SPEC))
+        assertThat(type.moveRestriction(
+                        Address.of("network", "n").instance(0), Address.ofKey("network", "n", "0"), SPEC))
                 .isEmpty();
         assertThat(type.moveRestriction(NET, Address.of("network", "other"), SPEC)
                         .orElseThrow())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which messages are printed once for several hosts. */
 class HostMessagesTest {
     private static final HostMessages HOSTS = HostMessages.forResources(IntStream.range(0, 20)
-            .mapToObj(index -> Address.ofIndex("host", "w", index))
+            .mapToObj(index -> Address.of("host", "w").instance(index))
             .toList());
 
     private static List<String> printed(String... messages) {
@@ -65,7 +65,7 @@ class HostMessagesTest {
                 .singleElement()
                 .satisfies(group -> assertThat(group.otherHosts()).containsExactly("w-1", "w-2"));
         List<Diagnostic> warnings = IntStream.range(0, 4)
-                .mapToObj(index -> Address.ofIndex("backup", "db", index))
+                .mapToObj(index -> Address.of("backup", "db").instance(index))
                 .map(backup -> TopologyWarnings.BLOCKS_LEFT_OUT.about(
                         backup,
                         backup.as("volume") + (backup.toString().contains("1") ? " is lost." : " stays on w-1.")))

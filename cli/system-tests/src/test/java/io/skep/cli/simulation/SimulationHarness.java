@@ -213,7 +213,18 @@ public final class SimulationHarness implements AutoCloseable {
                 return runProcess(operation, applied, applied.planOptions());
             }
             case "destroy" -> {
-                return runProcess(operation, EMPTY_SHAPE, PlanOptions.DESTROY.withLostHosts(operation.lostHosts()));
+                return runProcess(
+                        operation,
+                        EMPTY_SHAPE,
+                        new PlanOptions(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                PlanOptions.Mode.DESTROY,
+                                false,
+                                true,
+                                false,
+                                operation.lostHosts()));
             }
             case "skep" -> {
                 return runCommand(operation);

@@ -165,11 +165,6 @@ public final class SshHostConfig {
         return firstLine("hostkeyalias").map(SshConfigLine::firstArg).filter(alias -> !alias.equals("none"));
     }
 
-    /** Returns the {@code StrictHostKeyChecking} value. skep rejects unknown host keys regardless of it. */
-    public Optional<String> strictHostKeyChecking() {
-        return firstLine("stricthostkeychecking").map(SshConfigLine::firstArg);
-    }
-
     /** Returns the {@code file:line} that sets a keyword, or empty if the keyword is not set. */
     public Optional<String> location(String keyword) {
         return firstLine(keyword.toLowerCase(Locale.ROOT)).map(SshConfigLine::location);

@@ -139,9 +139,6 @@ class SameAsSshTest {
             assertThat(knownHosts(actual, localUser))
                     .as("UserKnownHostsFile of %s in:%n%s", host, text)
                     .isEqualTo(firstValue(expected, "userknownhostsfile"));
-            assertThat(normalizeBoolean(actual.strictHostKeyChecking().orElse("ask")))
-                    .as("StrictHostKeyChecking of %s in:%n%s", host, text)
-                    .isEqualTo(firstValue(expected, "stricthostkeychecking"));
         }
     }
 
@@ -237,13 +234,5 @@ class SameAsSshTest {
         List<Path> files =
                 actual.knownHosts().isEmpty() ? List.of(defaultFile, Path.of(defaultFile + "2")) : actual.knownHosts();
         return files.stream().map(Path::toString).collect(Collectors.joining(" "));
-    }
-
-    private static String normalizeBoolean(String value) {
-        return switch (value) {
-            case "yes" -> "true";
-            case "no", "off" -> "false";
-            default -> value;
-        };
     }
 }

@@ -90,11 +90,6 @@ public record PlanOptions(
                 targets, excludes, replaces, mode, forgetUnreachable, /* refresh= */ true, eraseVolumes, lostHosts);
     }
 
-    /** Returns a copy with {@code -lost} set for these hosts. */
-    public PlanOptions withLostHosts(List<Address> hosts) {
-        return new PlanOptions(targets, excludes, replaces, mode, forgetUnreachable, refresh, eraseVolumes, hosts);
-    }
-
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
     public boolean isPartial() {
         return !targets.isEmpty() || !excludes.isEmpty();

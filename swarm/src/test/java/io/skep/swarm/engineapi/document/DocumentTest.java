@@ -45,7 +45,8 @@ class DocumentTest {
         assertThat(ObjectNames.dockerName(Address.of("service", "web"))).isEqualTo("web");
         assertThat(ObjectNames.dockerName(Address.ofKey("service", "web", "eu")))
                 .isEqualTo("web-eu");
-        assertThat(ObjectNames.dockerName(Address.ofIndex("service", "web", 2))).isEqualTo("web-2");
+        assertThat(ObjectNames.dockerName(Address.of("service", "web").instance(2)))
+                .isEqualTo("web-2");
         assertThat(Address.parseReference("network", "net[\"a\"]")).isEqualTo(Address.ofKey("network", "net", "a"));
         assertThat(Address.parseReference("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }

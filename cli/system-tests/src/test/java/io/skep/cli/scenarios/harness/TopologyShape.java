@@ -219,15 +219,14 @@ public record TopologyShape(
     /** Returns the options that the settings {@code target}, {@code exclude}, {@code replace}, {@code lost} and {@code destroy} stand for. */
     public PlanOptions planOptions() {
         return new PlanOptions(
-                        list("target"),
-                        list("exclude"),
-                        list("replace"),
-                        settings.containsKey("destroy") ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.NORMAL,
-                        false,
-                        true)
-                .withLostHosts(list("lost").stream()
-                        .map(host -> Address.of("host", host))
-                        .toList());
+                list("target"),
+                list("exclude"),
+                list("replace"),
+                settings.containsKey("destroy") ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.NORMAL,
+                false,
+                true,
+                false,
+                list("lost").stream().map(host -> Address.of("host", host)).toList());
     }
 
     /** Returns the number of managers. */
