@@ -7,6 +7,7 @@ import io.skep.plans.core.model.order.OrderRule;
 import io.skep.plans.core.survey.Forecast;
 import io.skep.plans.core.survey.Survey;
 import io.skep.plans.hook.OutageSteps;
+import io.skep.swarm.cluster.ReturnedHosts;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.cluster.legacy.LegacyType;
@@ -245,6 +246,7 @@ public final class SwarmTypes {
                 StaleCredentials.SURVEY,
                 RenewLogins.SURVEY,
                 StrandedCopies.SURVEY,
+                ReturnedHosts.SURVEY,
                 BindSurvey.SURVEY,
                 VolumeSurvey.SURVEY,
                 MountSurvey.SURVEY,

@@ -324,7 +324,12 @@ public final class SwarmType
 
     @Override
     public List<Step> updateSteps(Change.Update update, PlanContext context) {
-        return List.of(new UpdateSwarm(update.address(), update.after(), SwarmDocument.removals(update.differences())));
+        List<Step> steps = new ArrayList<>();
+        context.survey(ReturnedHosts.class).stream()
+                .flatMap(returned -> returned.hosts().stream())
+                .forEach(host -> steps.add(new ReturnedHosts.Leave(update.address(), host)));
+        steps.add(new UpdateSwarm(update.address(), update.after(), SwarmDocument.removals(update.differences())));
+        return steps;
     }
 
     @Override
@@ -413,7 +418,9 @@ public final class SwarmType
                 "AbandonSwarm",
                 AbandonSwarm.class,
                 "LeaveAbandonedSwarm",
-                LeaveAbandonedSwarm.class));
+                LeaveAbandonedSwarm.class,
+                "LeaveAfterReturn",
+                ReturnedHosts.Leave.class));
         return stepTypes;
     }
 }

@@ -127,7 +127,7 @@ public final class GossipFence {
      * retransmits that gossip, from which the other nodes would conclude that the old node has replaced the new one.
      */
     void liftForJoin(List<NodeView> nodes) throws RemoteException, InterruptedException {
-        if (nodes.stream().anyMatch(node -> droppedBy(node).contains(ip))) {
+        if (stands(ip, nodes)) {
             context.note("waiting " + HALF_OPEN_LIFETIME.toSeconds() + " seconds for the old gossip of " + ip
                     + " to expire");
             context.sleep(HALF_OPEN_LIFETIME);
@@ -190,6 +190,11 @@ public final class GossipFence {
         for (String ip : droppedBy(node)) {
             new GossipFence(context, ip).removeRule(host);
         }
+    }
+
+    /** Returns whether any node drops the gossip of an IP address. */
+    public static boolean stands(String ip, List<NodeView> nodes) {
+        return nodes.stream().anyMatch(node -> droppedBy(node).contains(ip));
     }
 
     /** Returns the IP addresses whose gossip a node drops. */

@@ -179,6 +179,22 @@ class LostHostTest extends FleetFixture {
     }
 
     @Test
+    void a_host_that_returns_without_its_node_is_made_to_leave_the_swarm() throws IOException {
+        loseBravoAndChooseCharlie();
+        edit(HOST.formatted("bravo"), HOST.formatted("bravo").replace("swarm { role = \"manager\" }", ""));
+        unwrappedOutput(6, "apply", "-auto-approve", "-lost=bravo");
+        world.bringBack("bravo");
+
+        String plan = succeed("plan", "-out=next.plan");
+        assertThat(plan).contains("former_nodes");
+        assertThat(unwrappedOutput(0, "apply", "next.plan")).contains("Make bravo leave the swarm");
+
+        assertRestoredOn("charlie", "saved");
+        assertThat(succeed("volume", "list")).contains("(stranded)");
+        assertNoChanges();
+    }
+
+    @Test
     void a_lost_host_is_removed_with_a_saved_plan() throws IOException {
         loseBravoAndChooseCharlie();
         edit(HOST.formatted("bravo"), "");
