@@ -40,7 +40,7 @@ class SwarmTypesTest {
                 .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(93);
+        assertThat(names).doesNotHaveDuplicates().hasSize(94);
     }
 
     @Test

@@ -75,11 +75,7 @@ public final class OpenStackDriver extends CloudDriver implements PowerControl, 
         this(System.getenv(), Waiting.REAL, JdkHttpTransport::forCloud);
     }
 
-    OpenStackDriver(Map<String, String> environment, HttpTransport transport, Waiting waiting) {
-        this(environment, waiting, _ -> transport);
-    }
-
-    private OpenStackDriver(
+    OpenStackDriver(
             Map<String, String> environment,
             Waiting waiting,
             Function<Optional<String>, HttpTransport> transportForCaFile) {

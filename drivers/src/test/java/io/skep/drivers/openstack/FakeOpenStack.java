@@ -97,7 +97,7 @@ public final class FakeOpenStack implements MockCloud {
     /** Returns a driver for this mock that waits in simulated time. */
     public Driver driver() {
         return new OpenStackDriver(
-                environment(), JdkHttpTransport.forCloud(Optional.empty()), new Waiting(faults.time, faults.time));
+                environment(), new Waiting(faults.time, faults.time), _ -> JdkHttpTransport.forCloud(Optional.empty()));
     }
 
     /** Adds a running server and its key pair as Docker Machine creates them, and returns the server's ID. */

@@ -63,12 +63,12 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), timing);
+        return new OpenStackDriver(cloud.environment(), timing, _ -> JdkHttpTransport.forCloud(Optional.empty()));
     }
 
     @Override
     protected Driver dyingAfter(int mutations) {
-        return new OpenStackDriver(cloud.environment(), new DyingTransport(mutations), timing);
+        return new OpenStackDriver(cloud.environment(), timing, _ -> new DyingTransport(mutations));
     }
 
     @Override
@@ -246,7 +246,7 @@ class OpenStackDriverTest extends PoweredContract {
                 "OS_APPLICATION_CREDENTIAL_ID", "app1",
                 "OS_APPLICATION_CREDENTIAL_SECRET", "app-secret",
                 "OS_REGION_NAME", "north");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
+        Driver driver = new OpenStackDriver(environment, timing, _ -> JdkHttpTransport.forCloud(Optional.empty()));
         assertThat(driver.find(sites().site(settings()), sites().tag("alpha"))).isEmpty();
         assertThat(cloud.keystone.logins).isEqualTo(1);
     }
@@ -272,7 +272,7 @@ class OpenStackDriverTest extends PoweredContract {
         Path secure = Files.writeString(
                 config.resolve("secure.yaml"), "clouds: { hive: { auth: { password: s3cret-word } } }");
         Map<String, String> environment = new TreeMap<>(Map.of("HOME", home.toString(), "OS_CLOUD", "hive"));
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
+        Driver driver = new OpenStackDriver(environment, timing, _ -> JdkHttpTransport.forCloud(Optional.empty()));
 
         assertThat(driver.create(sites().site(settings()), sites().tag("alpha")).ready())
                 .isTrue();
@@ -289,7 +289,7 @@ class OpenStackDriverTest extends PoweredContract {
     void reports_a_wrong_password_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("OS_PASSWORD", "wrong-word");
-        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), timing);
+        Driver driver = new OpenStackDriver(environment, timing, _ -> JdkHttpTransport.forCloud(Optional.empty()));
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("rejected the credentials")

@@ -116,8 +116,8 @@ class OpenStackGroupsTest {
             try {
                 new OpenStackDriver(
                                 cloud.environment(),
-                                new DyingTransport(1),
-                                new Waiting(cloud.faults.time, cloud.faults.time))
+                                new Waiting(cloud.faults.time, cloud.faults.time),
+                                _ -> new DyingTransport(1))
                         .create(db, sites.tag("db"));
             } catch (Killed _) {
                 kills++;

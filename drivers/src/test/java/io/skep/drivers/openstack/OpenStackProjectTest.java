@@ -43,8 +43,8 @@ class OpenStackProjectTest {
     private final FakeOpenStack cloud = new FakeOpenStack();
     private final OpenStackDriver driver = new OpenStackDriver(
             cloud.environment(),
-            JdkHttpTransport.forCloud(Optional.empty()),
-            new Waiting(cloud.faults.time, cloud.faults.time));
+            new Waiting(cloud.faults.time, cloud.faults.time),
+            _ -> JdkHttpTransport.forCloud(Optional.empty()));
     private final Sites sites;
 
     OpenStackProjectTest(@TempDir Path folder) throws IOException {

@@ -14,24 +14,13 @@ public record GitCommit(String id, boolean dirty) {
 
     private static final int SHORT_LENGTH = 7;
 
-    /** Reads what {@link #text} has returned. Any other text gives an empty result. */
+    /** Returns the clean commit with this full ID. Any other text gives an empty result. */
     public static Optional<GitCommit> parse(String text) {
-        return text.matches("\\p{XDigit}{40,64}(" + DIRTY + ")?")
-                ? Optional.of(new GitCommit(text.replace(DIRTY, ""), text.endsWith(DIRTY)))
-                : Optional.empty();
-    }
-
-    /** Returns the full ID with the mark for uncommitted changes. */
-    public String text() {
-        return id + mark();
+        return text.matches("\\p{XDigit}{40,64}") ? Optional.of(new GitCommit(text, false)) : Optional.empty();
     }
 
     /** Returns the commit as views show it, such as {@code 3f2a9c1} or {@code 3f2a9c1-dirty}. */
     public String brief() {
-        return id.substring(0, SHORT_LENGTH) + mark();
-    }
-
-    private String mark() {
-        return dirty ? DIRTY : "";
+        return id.substring(0, SHORT_LENGTH) + (dirty ? DIRTY : "");
     }
 }

@@ -61,15 +61,10 @@ public final class SshConnections implements AutoCloseable {
      * @param host the host's name, for error messages
      * @param endpoint the address and credentials, with secrets revealed and jump hosts resolved
      * @param timeout how long to wait for a host that does not respond yet; zero means a single attempt
+     * @param onWait gets the reason while the host is unreachable
      * @throws RemoteException naming the host, address and cause. It is retryable only if the host may respond later
      *     and the timeout was zero, so that callers do not repeat a wait that has already timed out
      */
-    public Connection connect(String host, Endpoint endpoint, Duration timeout)
-            throws RemoteException, InterruptedException {
-        return connect(host, endpoint, timeout, _ -> {});
-    }
-
-    /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */
     public Connection connect(String host, Endpoint endpoint, Duration timeout, Consumer<String> onWait)
             throws RemoteException, InterruptedException {
         CachedConnection cached = cache.computeIfAbsent(new ConnectionKey(host, endpoint), this::createConnection);

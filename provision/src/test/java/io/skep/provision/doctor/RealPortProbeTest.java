@@ -58,7 +58,7 @@ class RealPortProbeTest {
         Path key = host.newAuthorizedKey(name, "-t", "ed25519");
         return new ProbeEndpoint(
                 name,
-                connections.connect(name, host.endpoint("admin", key), Duration.ofSeconds(30)),
+                connections.connect(name, host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {}),
                 host.address(),
                 List.of(host.address()),
                 true);

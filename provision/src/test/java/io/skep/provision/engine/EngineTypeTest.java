@@ -208,7 +208,7 @@ class EngineTypeTest {
         Diagnostics problems = new Diagnostics();
 
         EngineType.validateSwarmMember(Specs.resource(Entries.NONE, new TreeSet<>()), Specs.RANGE, problems);
-        assertThat(problems.isEmpty()).isTrue();
+        assertThat(problems.list()).isEmpty();
 
         EngineType.validateSwarmMember(Specs.resource(liveRestoreEnabled, new TreeSet<>()), Specs.RANGE, problems);
         assertThat(problems.hasErrors()).isTrue();

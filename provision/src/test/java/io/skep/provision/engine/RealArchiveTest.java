@@ -58,7 +58,8 @@ class RealArchiveTest {
         host.exec(RealRepositoryTest.readScript("docker-archives.sh"));
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = TestConnections.open(Optional.empty());
-        Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+        Connection connection =
+                connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
         context = new FakeHostContext(directory).withHost("real", connection);
         Files.write(
                 directory.resolve("old.tgz"),

@@ -83,7 +83,9 @@ class RealDisturbanceTest {
                 SshConnections connections = TestConnections.open(Optional.empty())) {
             Path key = host.newAuthorizedKey("key", "-t", "ed25519");
             FakeHostContext context = new FakeHostContext(directory)
-                    .withHost("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
+                    .withHost(
+                            "real",
+                            connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {}));
             host.exec(disturbance);
 
             installing(ENGINE, Specs.of(Entries.NONE)).run(context);

@@ -89,7 +89,8 @@ class RealFreshHostTest {
         host.exec(CLOUD_INIT);
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = TestConnections.open(Optional.empty());
-        Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+        Connection connection =
+                connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
         context = new FakeHostContext(directory).withHost("real", connection);
     }
 

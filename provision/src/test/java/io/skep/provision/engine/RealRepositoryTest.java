@@ -72,7 +72,8 @@ class RealRepositoryTest {
                 + "' >> /etc/apt/sources.list; apt-get -qq update");
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = TestConnections.open(Optional.empty());
-        Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+        Connection connection =
+                connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
         context = new FakeHostContext(directory).withHost("real", connection);
     }
 

@@ -60,7 +60,8 @@ class RealSystemsTest {
         try (LabHost host = LabHost.start(image(suite, buildScript), "real", directory);
                 SshConnections connections = TestConnections.open(Optional.empty())) {
             Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-            Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+            Connection connection =
+                    connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
             FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
             assertThat(HostFacts.of(connection).init()).isEqualTo(init);
 

@@ -44,7 +44,7 @@ class LoginsTest extends SshServerFixture {
     }
 
     private boolean isRefused(Endpoint endpoint) {
-        return Logins.isRefusal(
-                assertThrows(RemoteException.class, () -> connections.connect("alpha", endpoint, Duration.ZERO)));
+        return Logins.isRefusal(assertThrows(
+                RemoteException.class, () -> connections.connect("alpha", endpoint, Duration.ZERO, _ -> {})));
     }
 }

@@ -30,6 +30,7 @@ import io.skep.provision.setting.SettingReadings.Question;
 import io.skep.provision.setting.SettingReadings.Reading;
 import io.skep.provision.setting.core.SettingChange;
 import io.skep.provision.setting.core.SettingFacts;
+import io.skep.provision.setting.core.SettingIntent;
 import io.skep.provision.setting.core.SettingObservation;
 import io.skep.provision.setting.kind.SettingKinds;
 import io.skep.provision.ssh.SshConnections;
@@ -139,7 +140,19 @@ public final class SettingsOnHost implements AutoCloseable {
                 setting.spec(),
                 false,
                 facts(question),
-                question.intent().withSensitive(SettingObservation.isSensitive(setting.spec())));
+                withSensitive(question.intent(), SettingObservation.isSensitive(setting.spec())));
+    }
+
+    private static SettingIntent withSensitive(SettingIntent intent, boolean sensitive) {
+        return new SettingIntent(
+                intent.phase(),
+                intent.ignored(),
+                intent.dropped(),
+                intent.arriving(),
+                intent.differs(),
+                sensitive,
+                intent.login(),
+                intent.owner());
     }
 
     private Question question(Resource setting) {
@@ -156,7 +169,9 @@ public final class SettingsOnHost implements AutoCloseable {
     void reconnect() throws Exception {
         connections.close();
         connections = TestConnections.open(Optional.empty());
-        context.withHost("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)))
+        context.withHost(
+                        "real",
+                        connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {}))
                 .withLogin("real", "admin");
     }
 

@@ -68,7 +68,7 @@ class AlgorithmsTest {
                     Credentials.of(Optional.of(Path.of("key"))),
                     Optional.empty(),
                     legacy);
-            assertThatThrownBy(() -> connections.connect("alpha", endpoint, Duration.ZERO))
+            assertThatThrownBy(() -> connections.connect("alpha", endpoint, Duration.ZERO, _ -> {}))
                     .isInstanceOf(RemoteException.class);
             return received.get();
         }

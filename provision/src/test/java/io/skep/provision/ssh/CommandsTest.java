@@ -237,6 +237,6 @@ class CommandsTest {
     }
 
     private static Connection connect(String user) throws RemoteException, InterruptedException {
-        return connections.connect("commands", host.endpoint(user, key), Duration.ofSeconds(30));
+        return connections.connect("commands", host.endpoint(user, key), Duration.ofSeconds(30), _ -> {});
     }
 }

@@ -17,7 +17,7 @@ final class DetachedClient {
         Endpoint endpoint = new Endpoint(args[0], 22, "root", Optional.of(Path.of(args[1])), trust);
         try (SshConnections connections = TestConnections.open(Optional.empty())) {
             connections
-                    .connect("detached", endpoint, Duration.ofSeconds(30))
+                    .connect("detached", endpoint, Duration.ofSeconds(30), _ -> {})
                     .runDetached(args[3], Command.mutating("sh", "-c", args[4]), System.out::println);
         }
     }

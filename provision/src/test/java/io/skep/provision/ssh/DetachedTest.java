@@ -202,6 +202,6 @@ class DetachedTest {
     }
 
     private static Connection connect(String user) throws RemoteException, InterruptedException {
-        return connections.connect("detached", host.endpoint(user, key), Duration.ofSeconds(30));
+        return connections.connect("detached", host.endpoint(user, key), Duration.ofSeconds(30), _ -> {});
     }
 }

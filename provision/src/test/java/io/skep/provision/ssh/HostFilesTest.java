@@ -94,7 +94,7 @@ class HostFilesTest extends SshServerFixture {
     @Test
     void shares_the_connection_with_commands() throws Exception {
         assertThat(connections
-                        .connect("alpha", server.endpoint(), Duration.ZERO)
+                        .connect("alpha", server.endpoint(), Duration.ZERO, _ -> {})
                         .query(Command.readOnly("echo", "here"))
                         .stdout())
                 .isEqualTo("here\n");

@@ -129,7 +129,7 @@ class IdentitiesTest {
 
         for (int attempt = 0; attempt < 6; attempt++) {
             Duration timeout = attempt < 3 ? Duration.ZERO : Duration.ofMinutes(1);
-            assertThatThrownBy(() -> connections.connect("alpha", endpoint, timeout))
+            assertThatThrownBy(() -> connections.connect("alpha", endpoint, timeout, _ -> {}))
                     .hasMessageContaining("check user and key");
         }
         assertThat(server.connections()).isEqualTo(3);
@@ -170,7 +170,7 @@ class IdentitiesTest {
     }
 
     private void connect(Endpoint endpoint) throws Exception {
-        connections.connect("alpha", endpoint, Duration.ZERO);
+        connections.connect("alpha", endpoint, Duration.ZERO, _ -> {});
     }
 
     private Endpoint endpointWith(Fallback fallback, Path... keys) throws IOException {

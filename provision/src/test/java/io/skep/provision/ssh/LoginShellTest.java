@@ -70,7 +70,8 @@ class LoginShellTest extends SshServerFixture {
     void a_user_who_is_not_a_sudoer_is_not_advised_to_give_a_password() {
         server.withLoginShell("sh", "-c", "echo ann is not in the sudoers file. >&2; exit 1");
 
-        assertThatThrownBy(() -> connections.connect("alpha", server.endpointWithSudo("ann", "hush"), Duration.ZERO))
+        assertThatThrownBy(() ->
+                        connections.connect("alpha", server.endpointWithSudo("ann", "hush"), Duration.ZERO, _ -> {}))
                 .hasMessageContaining("not in the sudoers file")
                 .hasMessageNotContaining("sudo_password");
     }
@@ -84,6 +85,6 @@ class LoginShellTest extends SshServerFixture {
     }
 
     private Connection connect() throws Exception {
-        return connections.connect("alpha", server.endpoint(), Duration.ZERO);
+        return connections.connect("alpha", server.endpoint(), Duration.ZERO, _ -> {});
     }
 }

@@ -45,7 +45,8 @@ class PasswordsTest extends SshServerFixture {
         Endpoint wrongPassword = server.endpointWithPassword("battery staple");
 
         RemoteException error = catchThrowableOfType(
-                RemoteException.class, () -> connections.connect("alpha", wrongPassword, Duration.ofSeconds(10)));
+                RemoteException.class,
+                () -> connections.connect("alpha", wrongPassword, Duration.ofSeconds(10), _ -> {}));
 
         assertThat(error)
                 .hasMessageContaining("authentication failed for root with the configured password")
@@ -65,11 +66,11 @@ class PasswordsTest extends SshServerFixture {
         Command command = Command.mutating("cat").withInput("first\nlast".getBytes(StandardCharsets.UTF_8));
 
         CommandResult withPrompt =
-                connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+                connections.connect("alpha", endpoint, Duration.ZERO, _ -> {}).run(command);
         connections.close();
         installFakeSudo(":");
         CommandResult withoutPrompt =
-                connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+                connections.connect("alpha", endpoint, Duration.ZERO, _ -> {}).run(command);
 
         assertThat(withPrompt).isEqualTo(new CommandResult(0, "first\nlast", ""));
         assertThat(withoutPrompt).isEqualTo(withPrompt);
@@ -122,7 +123,8 @@ class PasswordsTest extends SshServerFixture {
         Command command = Command.mutating("cat").withInput("first\nlast\n".getBytes(StandardCharsets.UTF_8));
         List<String> lines = new CopyOnWriteArrayList<>();
 
-        int exit = connections.connect("alpha", endpoint, Duration.ZERO).run(command, lines::add, lines::add);
+        int exit =
+                connections.connect("alpha", endpoint, Duration.ZERO, _ -> {}).run(command, lines::add, lines::add);
 
         assertThat(exit).isZero();
         assertThat(lines).containsExactly("first", "last");
@@ -130,7 +132,7 @@ class PasswordsTest extends SshServerFixture {
 
     private String runEcho(Endpoint endpoint) throws Exception {
         return connections
-                .connect("alpha", endpoint, Duration.ZERO)
+                .connect("alpha", endpoint, Duration.ZERO, _ -> {})
                 .query(Command.readOnly("echo", "here"))
                 .stdout()
                 .strip();

@@ -37,7 +37,7 @@ class TimeLimitsTest {
     void a_command_that_times_out_names_the_setting_and_not_its_script() throws Exception {
         try (EmbeddedSshServer server = EmbeddedSshServer.start(directory, "alpha");
                 SshConnections connections = TestConnections.open(Optional.empty())) {
-            Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO);
+            Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO, _ -> {});
             for (String script : List.of("sleep 20", "set -e\nsleep 20")) {
                 Command command = Command.mutating("sh", "-c", script).withTimeout(Duration.ofMillis(100));
 
@@ -96,7 +96,7 @@ class TimeLimitsTest {
             Duration limit = Duration.ofMillis(400);
             try (EmbeddedSshServer server = EmbeddedSshServer.start(directory, "alpha");
                     SshConnections connections = TestConnections.open(Optional.empty())) {
-                Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO);
+                Connection host = connections.connect("alpha", server.endpoint(), Duration.ZERO, _ -> {});
                 System.out.println("remote command: exit "
                         + host.run(Command.mutating("sleep", "0.8").withTimeout(limit))
                                 .exitCode());

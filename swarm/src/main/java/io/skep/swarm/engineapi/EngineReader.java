@@ -230,11 +230,6 @@ public class EngineReader {
      * Reads a stream with one JSON document per line, such as {@code /events}, until {@code handler} returns false or
      * the stream ends. Reaching the timeout is an error.
      */
-    public void follow(ApiPath path, Duration timeout, Predicate<JsonNode> handler)
-            throws RemoteException, InterruptedException {
-        follow(new ApiRequest("GET", withVersionPrefix(path), ""), timeout, handler);
-    }
-
     void follow(ApiRequest request, Duration timeout, Predicate<JsonNode> handler)
             throws RemoteException, InterruptedException {
         exchange.stream(request, timeout, (head, body) -> {

@@ -263,10 +263,14 @@ class EngineApiTest {
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(events.length())
                                 + "\r\n" + events + "\r\n0\r\n\r\n");
         List<Integer> received = new ArrayList<>();
-        new EngineReader("a", connection).follow(ApiPath.to("/events"), Duration.ofSeconds(5), event -> {
-            received.add(event.path("n").asInt());
-            return received.size() < 2;
-        });
+        EngineReader reader = new EngineReader("a", connection);
+        reader.follow(
+                new ApiRequest("GET", reader.withVersionPrefix(ApiPath.to("/events")), ""),
+                Duration.ofSeconds(5),
+                event -> {
+                    received.add(event.path("n").asInt());
+                    return received.size() < 2;
+                });
         assertThat(received).containsExactly(1, 2);
     }
 
@@ -312,7 +316,10 @@ class EngineApiTest {
                 .withResponses(ScriptedEngineConnection.PING)
                 .withHangingResponse();
         EngineReader engine = new EngineReader("bravo", connection);
-        assertThatThrownBy(() -> engine.follow(ApiPath.to("/events"), Duration.ofMillis(50), _ -> true))
+        assertThatThrownBy(() -> engine.follow(
+                        new ApiRequest("GET", engine.withVersionPrefix(ApiPath.to("/events")), ""),
+                        Duration.ofMillis(50),
+                        _ -> true))
                 .hasMessageContaining("bravo: the engine did not respond to GET /v1.41/events within");
     }
 

@@ -56,7 +56,7 @@ class LocalEngineTest {
         ApiPath events = ApiPath.to("/events")
                 .with("since", Long.toString(before.getEpochSecond()))
                 .withFilters(Map.of("network", List.of(id)));
-        engine.follow(events, Duration.ofSeconds(20), event -> {
+        engine.follow(new ApiRequest("GET", engine.withVersionPrefix(events), ""), Duration.ofSeconds(20), event -> {
             actions.add(event.path("Action").asString());
             return !actions.getLast().equals("destroy");
         });

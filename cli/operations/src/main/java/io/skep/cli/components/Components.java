@@ -100,11 +100,6 @@ public record Components(
         return new Components(resourceTypes, blocks, rules, connectionFactory, Optional.of(others), stateStore);
     }
 
-    /** Returns a copy that keeps the state in the given store instead of the topology's backend. */
-    public Components with(BackendStateStore store) {
-        return new Components(resourceTypes, blocks, rules, connectionFactory, providers, Optional.of(store));
-    }
-
     /** Returns the components for a real run. */
     public static Components real() {
         List<ResourceType> types = new ArrayList<>();
@@ -157,13 +152,6 @@ public record Components(
         List<Forecast> forecasts = new ArrayList<>(ProvisionTypes.forecasts());
         forecasts.addAll(SwarmTypes.forecasts());
         return new PlanRules(rules, surveys, forecasts, Implications.PLANNED);
-    }
-
-    /** Returns a copy with one more kind of resource. */
-    public Components with(ResourceType type) {
-        List<ResourceType> types =
-                Stream.concat(resourceTypes.stream(), Stream.of(type)).toList();
-        return new Components(types, blocks, rules, connectionFactory, providers, stateStore);
     }
 
     /** Opens the host connections of one run. */

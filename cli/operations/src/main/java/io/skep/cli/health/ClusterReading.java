@@ -59,16 +59,6 @@ public record ClusterReading(
         List<Problem> risks,
         List<HostOutage> outages) {
 
-    /** Reads without a topology, and so without the credentials of backups and without naming lines to edit. */
-    public static ClusterReading read(State state, RefreshResult refresh) throws InterruptedException {
-        return read(
-                state,
-                refresh,
-                DeferredValues.ofState((_, _) -> Optional.empty(), state),
-                List.of(),
-                /* risks= */ _ -> List.of());
-    }
-
     /** Reads what a refresh leaves out. Changes nothing, and does not fail if a host or the swarm does not respond. */
     public static ClusterReading read(State state, RefreshResult refresh, LoadedTopology topology, Redactor redactor)
             throws InterruptedException {
@@ -93,7 +83,7 @@ public record ClusterReading(
         return risks;
     }
 
-    private static ClusterReading read(
+    public static ClusterReading read(
             State state,
             RefreshResult refresh,
             DeferredValues values,

@@ -68,7 +68,8 @@ final class ArchiveFixtures {
                 raft.directory().toString(),
                 "swarm");
         byte[] archive = Files.readAllBytes(project.file("raft.tar.gz"));
-        StateEncryption encryption = StateEncryption.with(new Passphrase(Project.PASSPHRASE));
+        StateEncryption encryption =
+                new StateEncryption(Optional.of(new Passphrase(Project.PASSPHRASE)), List.of(), false);
         backup(archive, "").write(project.file(".skep/backups/plain.backup"), encryption);
         backup(archive, "SWMKEY-1-fixture").write(project.file(".skep/backups/autolocked.backup"), encryption);
     }

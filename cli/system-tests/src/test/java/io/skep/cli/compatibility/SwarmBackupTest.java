@@ -7,6 +7,8 @@ import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.swarm.cluster.recovery.BackupFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +36,7 @@ class SwarmBackupTest {
 
         BackupFile backup = BackupFile.read(
                 project.file(".skep/backups/autolocked.backup"),
-                StateEncryption.with(new Passphrase(Project.PASSPHRASE)));
+                new StateEncryption(Optional.of(new Passphrase(Project.PASSPHRASE)), List.of(), false));
 
         assertThat(backup.archive()).isEqualTo(Files.readAllBytes(project.file("raft.tar.gz")));
         assertThat(backup.metadata().unlockKey()).isEqualTo("SWMKEY-1-fixture");

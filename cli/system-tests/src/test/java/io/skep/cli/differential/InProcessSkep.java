@@ -55,7 +55,9 @@ final class InProcessSkep implements Tool {
     /** Deriving the key of an encrypted state costs half a second. */
     InProcessSkep(Path directory, Map<String, String> variables, boolean encrypted) {
         this.directory = directory;
-        encryption = encrypted ? StateEncryption.with(new Passphrase(PASSPHRASE)) : StateEncryption.NONE;
+        encryption = encrypted
+                ? new StateEncryption(Optional.of(new Passphrase(PASSPHRASE)), List.of(), false)
+                : StateEncryption.NONE;
         environment.putAll(Map.of("SKEP_PLUGIN_DIR", MIRROR.toString(), "HOME", directory.toString()));
         if (encrypted) {
             environment.put("SKEP_STATE_PASSPHRASE", PASSPHRASE);

@@ -43,9 +43,13 @@ public final class IdleSkep {
         return new Components(
                 real.resourceTypes().stream().map(IdleSkep::withIdleSteps).toList(),
                 real.blocks(),
-                PlanRules.of(real.rules().ordering().stream()
-                        .<OrderRule>map(IdleRule::new)
-                        .toList()),
+                new PlanRules(
+                        real.rules().ordering().stream()
+                                .<OrderRule>map(IdleRule::new)
+                                .toList(),
+                        List.of(),
+                        List.of(),
+                        List.of()),
                 real.connectionFactory());
     }
 

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One process that runs a command such as {@code skep drain} through the command line, on the fleet and the state of a harness. */
-final class CommandProcess {
+public final class CommandProcess {
 
     private static final StateCodec CODEC = new StateCodec(ParsedShapes.COMPONENTS.types());
 
@@ -74,7 +74,7 @@ final class CommandProcess {
             Consumer<Boolean> inStep) {
         store.load().ifPresent(state -> backend.put(ObjectName.SNAPSHOT.of(state.serial()), CODEC.snapshot(state)));
         writeTopology(edited, arguments.containsAll(List.of("swarm", "backup")));
-        Components components = Components.withFleet(world).with(stateStore());
+        Components components = withStore(Components.withFleet(world), stateStore());
         List<String> line = new ArrayList<>(arguments);
         line.addAll(List.of("-json", "-parallelism=1"));
         StringWriter output = new StepWatcher(inStep);
@@ -169,5 +169,16 @@ final class CommandProcess {
             int lastEnd = Math.max(text.lastIndexOf("\"state\":\"done\""), text.lastIndexOf("\"apply_errored\""));
             inStep.accept(text.lastIndexOf("\"state\":\"started\"") > lastEnd);
         }
+    }
+
+    /** Returns a copy that keeps the state in the given store instead of the topology's backend. */
+    public static Components withStore(Components components, BackendStateStore store) {
+        return new Components(
+                components.resourceTypes(),
+                components.blocks(),
+                components.rules(),
+                components.connectionFactory(),
+                components.providers(),
+                Optional.of(store));
     }
 }

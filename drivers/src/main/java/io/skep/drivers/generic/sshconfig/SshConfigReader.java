@@ -61,15 +61,7 @@ final class SshConfigReader {
 
     /**
      * Returns the lines that apply to a host, by keyword. A user or port in {@code destination} takes precedence, as on
-     * ssh's command line.
-     */
-    static Map<String, List<SshConfigLine>> readForHost(Path file, SshDestination destination, LocalUser localUser) {
-        return readForHost(file.toString(), readFile(file), destination, localUser);
-    }
-
-    /**
-     * Returns the lines of an in-memory configuration that apply to a host. {@code name} identifies it in error
-     * messages.
+     * ssh's command line. {@code name} identifies the text in error messages.
      */
     static Map<String, List<SshConfigLine>> readForHost(
             String name, String text, SshDestination destination, LocalUser localUser) {
@@ -200,7 +192,7 @@ final class SshConfigReader {
         }
     }
 
-    private static String readFile(Path file) {
+    static String readFile(Path file) {
         try {
             return UserFiles.readText(file);
         } catch (NoSuchFileException e) {

@@ -31,7 +31,9 @@ public final class SshHostConfig {
     /** Reads a file and its includes for a destination whose user or port takes precedence over the file. */
     public static SshHostConfig of(Path file, SshDestination destination, LocalUser localUser) {
         return new SshHostConfig(
-                destination.host(), localUser, SshConfigReader.readForHost(file, destination, localUser));
+                destination.host(),
+                localUser,
+                SshConfigReader.readForHost(file.toString(), SshConfigReader.readFile(file), destination, localUser));
     }
 
     /** Parses an in-memory configuration for a host. {@code name} identifies it in error messages. */
@@ -81,11 +83,6 @@ public final class SshHostConfig {
     /** Returns the expanded paths of the private keys. */
     public List<Path> keys() {
         return paths("identityfile");
-    }
-
-    /** Returns the {@code CertificateFile} values in order and unexpanded. */
-    public List<String> certificateFiles() {
-        return rawValues("certificatefile");
     }
 
     /** Returns the expanded paths of the certificates. */
@@ -174,7 +171,7 @@ public final class SshHostConfig {
         return linesByKeyword.getOrDefault(keyword, List.of()).stream().findFirst();
     }
 
-    private List<String> rawValues(String keyword) {
+    List<String> rawValues(String keyword) {
         return linesByKeyword.getOrDefault(keyword, List.of()).stream()
                 .map(SshConfigLine::firstArg)
                 .filter(arg -> !arg.equals("none"))

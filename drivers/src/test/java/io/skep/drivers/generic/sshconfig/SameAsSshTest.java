@@ -129,7 +129,7 @@ class SameAsSshTest {
             assertThat(identityFilesMatch(actual.identityFiles(), expected, "identityfile"))
                     .as("IdentityFile of %s in:%n%s", host, text)
                     .isTrue();
-            assertThat(actual.certificateFiles())
+            assertThat(actual.rawValues("certificatefile"))
                     .as("CertificateFile of %s in:%n%s", host, text)
                     .isEqualTo(expected.getOrDefault("certificatefile", List.of()));
             assertThat(actual.agent().map(Path::toString).orElse(""))

@@ -49,17 +49,6 @@ public record Topology(
         this(name, resources, outputs, sources, variables, digest, directives, EvaluationStatus.FINAL);
     }
 
-    /** Creates a topology without directives. */
-    public Topology(
-            String name,
-            SortedMap<Address, Resource> resources,
-            SortedMap<String, Value> outputs,
-            SortedMap<String, String> sources,
-            SortedMap<String, Value> variables,
-            String digest) {
-        this(name, resources, outputs, sources, variables, digest, Directives.NONE);
-    }
-
     /** Returns a copy with the given resources. */
     public Topology with(SortedMap<Address, Resource> replacement) {
         return new Topology(name, replacement, outputs, sources, variables, digest, directives, evaluation);

@@ -34,11 +34,6 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         fallbacks = List.copyOf(fallbacks);
     }
 
-    /** Returns a configuration that encrypts with the key and rejects unencrypted files. */
-    public static StateEncryption with(KeySource key, KeySource... fallbacks) {
-        return new StateEncryption(Optional.of(key), List.of(fallbacks), false);
-    }
-
     /** Returns a copy that also reads unencrypted files. */
     public StateEncryption allowingPlaintext() {
         return new StateEncryption(key, fallbacks, true);

@@ -42,11 +42,6 @@ public record PlanRules(
         }
     }
 
-    /** Returns these rules, without surveys and forecasts. */
-    public static PlanRules of(List<OrderRule> ordering) {
-        return new PlanRules(ordering, List.of(), List.of(), List.of());
-    }
-
     public PlanRules withOrdering(List<OrderRule> others) {
         return new PlanRules(others, surveys, forecasts, implications);
     }

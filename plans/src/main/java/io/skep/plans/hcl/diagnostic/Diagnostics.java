@@ -43,10 +43,6 @@ public final class Diagnostics implements Iterable<Diagnostic> {
         return !diagnostics.isEmpty() && diagnostics.stream().anyMatch(Diagnostic::isError);
     }
 
-    public boolean isEmpty() {
-        return diagnostics.isEmpty();
-    }
-
     /** Returns a copy of the diagnostics collected so far, in the order they were added. */
     public List<Diagnostic> list() {
         return List.copyOf(diagnostics);

@@ -43,7 +43,7 @@ public final class CoreFixture {
     public final List<Event> events = Collections.synchronizedList(new ArrayList<>());
     public final Path directory;
     public Map<String, String> secrets = Map.of("canary", "CANARY-4711");
-    public PlanRules rules = PlanRules.of(List.of());
+    public PlanRules rules = new PlanRules(List.of(), List.of(), List.of(), List.of());
     public int parallelism = 4;
     public StopSignal stopSignal = new StopSignal();
     public EventListener onEvent = _ -> {};

@@ -65,7 +65,7 @@ public final class FakeTopologyBuilder {
 
     public Topology topology() {
         Directives directives = new Directives(lifecycles, List.of(), List.of(), new TreeMap<>(), List.of(), List.of());
-        return new Topology("test", resources, outputs, new TreeMap<>(), new TreeMap<>(), "digest").with(directives);
+        return new Topology("test", resources, outputs, new TreeMap<>(), new TreeMap<>(), "digest", directives);
     }
 
     private FakeTopologyBuilder put(Resource resource) {

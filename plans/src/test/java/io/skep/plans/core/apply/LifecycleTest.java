@@ -3,6 +3,7 @@ package io.skep.plans.core.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.model.PlanOptions;
@@ -426,6 +427,7 @@ class LifecycleTest {
                 original.outputs(),
                 original.sources(),
                 original.variables(),
-                original.digest());
+                original.digest(),
+                Directives.NONE);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,10 +40,10 @@ class KeyProgramTest {
 
     @Test
     void requests_a_key_once_and_retrieves_it_by_its_handle() throws Exception {
-        StateEncryption writing = StateEncryption.with(workingProgram());
+        StateEncryption writing = new StateEncryption(Optional.of(workingProgram()), List.of(), false);
         byte[] stored = writing.encrypt(CONTEXT, DOCUMENT);
         writing.encrypt(CONTEXT, DOCUMENT);
-        StateEncryption reading = StateEncryption.with(workingProgram());
+        StateEncryption reading = new StateEncryption(Optional.of(workingProgram()), List.of(), false);
 
         assertThat(reading.decrypt("state", stored, "f")).isEqualTo(DOCUMENT);
         assertThat(reading.decrypt("state", stored, "f")).isEqualTo(DOCUMENT);
@@ -57,7 +58,8 @@ class KeyProgramTest {
 
     @Test
     void reports_the_exit_code_and_stderr_of_a_failed_program() throws Exception {
-        StateEncryption encryption = StateEncryption.with(program("echo 'token missing' >&2", "exit 3"));
+        StateEncryption encryption =
+                new StateEncryption(Optional.of(program("echo 'token missing' >&2", "exit 3")), List.of(), false);
 
         assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
@@ -68,7 +70,8 @@ class KeyProgramTest {
     void rejects_responses_without_a_valid_key() throws Exception {
         for (String response :
                 List.of("", "no json", "[]", "{}", "{\"key\":\"AAAA\",\"handle\":1}", "{\"key\":\"" + KEY + "\"}")) {
-            StateEncryption encryption = StateEncryption.with(program("echo '" + response + "'"));
+            StateEncryption encryption =
+                    new StateEncryption(Optional.of(program("echo '" + response + "'")), List.of(), false);
             assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                     .as(response)
                     .isInstanceOf(UserError.class)
@@ -80,7 +83,8 @@ class KeyProgramTest {
     @Test
     void times_out_if_the_program_never_responds() throws Exception {
         program("exec sleep 600");
-        StateEncryption encryption = StateEncryption.with(new KeyProgram(List.of("/bin/sh", "key.sh"), directory, 1));
+        StateEncryption encryption = new StateEncryption(
+                Optional.of(new KeyProgram(List.of("/bin/sh", "key.sh"), directory, 1)), List.of(), false);
 
         assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
@@ -89,7 +93,7 @@ class KeyProgramTest {
 
     @Test
     void limits_the_size_of_a_response() throws Exception {
-        StateEncryption encryption = StateEncryption.with(program("yes"));
+        StateEncryption encryption = new StateEncryption(Optional.of(program("yes")), List.of(), false);
 
         assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
@@ -98,7 +102,8 @@ class KeyProgramTest {
 
     @Test
     void names_a_program_that_does_not_exist() {
-        StateEncryption encryption = StateEncryption.with(new KeyProgram(List.of("./nowhere"), directory, 1));
+        StateEncryption encryption =
+                new StateEncryption(Optional.of(new KeyProgram(List.of("./nowhere"), directory, 1)), List.of(), false);
 
         assertThatThrownBy(() -> encryption.encrypt(CONTEXT, DOCUMENT))
                 .isInstanceOf(UserError.class)
@@ -107,10 +112,13 @@ class KeyProgramTest {
 
     @Test
     void does_not_run_the_program_for_a_file_encrypted_with_a_passphrase() throws Exception {
-        StateEncryption passphrase = StateEncryption.with(
-                new Passphrase("correct horse battery", () -> new Argon2(8 * 1024, 1, 1, "AAAAAAAAAAAAAAAAAAAAAA==")));
+        StateEncryption passphrase = new StateEncryption(
+                Optional.of(new Passphrase(
+                        "correct horse battery", () -> new Argon2(8 * 1024, 1, 1, "AAAAAAAAAAAAAAAAAAAAAA=="))),
+                List.of(),
+                false);
         byte[] stored = passphrase.encrypt(CONTEXT, DOCUMENT);
-        StateEncryption program = StateEncryption.with(workingProgram());
+        StateEncryption program = new StateEncryption(Optional.of(workingProgram()), List.of(), false);
 
         assertThatThrownBy(() -> program.decrypt("state", stored, "f"))
                 .isInstanceOf(UserError.class)

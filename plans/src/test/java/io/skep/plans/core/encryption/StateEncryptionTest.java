@@ -16,7 +16,8 @@ class StateEncryptionTest {
     private static final EncryptionContext CONTEXT = new EncryptionContext("state", "lineage", 7);
     private static final byte[] DOCUMENT = "{\"secretive\": \"canary\"}\n".getBytes(StandardCharsets.UTF_8);
 
-    private final StateEncryption defaultEncryption = StateEncryption.with(passphrase("correct horse battery"));
+    private final StateEncryption defaultEncryption =
+            new StateEncryption(Optional.of(passphrase("correct horse battery")), List.of(), false);
 
     private static Passphrase passphrase(String text) {
         return new Passphrase(text, () -> new Argon2(8 * 1024, 1, 1, "AAAAAAAAAAAAAAAAAAAAAA=="));
@@ -37,7 +38,9 @@ class StateEncryptionTest {
                 .doesNotContain("horse")
                 .contains("\"serial\":7", "argon2id");
         assertThat(decrypt(defaultEncryption, encryptDocument())).isEqualTo(DOCUMENT);
-        assertThat(decrypt(StateEncryption.with(passphrase("correct horse battery")), encryptDocument()))
+        assertThat(decrypt(
+                        new StateEncryption(Optional.of(passphrase("correct horse battery")), List.of(), false),
+                        encryptDocument()))
                 .isEqualTo(DOCUMENT);
     }
 
@@ -49,7 +52,9 @@ class StateEncryptionTest {
 
     @Test
     void rejects_a_wrong_passphrase() {
-        assertThatThrownBy(() -> decrypt(StateEncryption.with(passphrase("wrong horse battery")), encryptDocument()))
+        assertThatThrownBy(() -> decrypt(
+                        new StateEncryption(Optional.of(passphrase("wrong horse battery")), List.of(), false),
+                        encryptDocument()))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("No configured key decrypts state.json")
                 .hasMessageContaining("fallback")
@@ -121,13 +126,14 @@ class StateEncryptionTest {
 
     @Test
     void after_a_rotation_the_old_key_reads_and_the_new_one_writes() {
-        StateEncryption rotated =
-                StateEncryption.with(passphrase("a fresh passphrase"), passphrase("correct horse battery"));
+        StateEncryption rotated = new StateEncryption(
+                Optional.of(passphrase("a fresh passphrase")), List.of(passphrase("correct horse battery")), false);
 
         assertThat(decrypt(rotated, encryptDocument())).isEqualTo(DOCUMENT);
         byte[] rewritten = rotated.encrypt(CONTEXT, DOCUMENT);
 
-        assertThat(StateEncryption.with(passphrase("a fresh passphrase")).decrypt("state", rewritten, "f"))
+        assertThat(new StateEncryption(Optional.of(passphrase("a fresh passphrase")), List.of(), false)
+                        .decrypt("state", rewritten, "f"))
                 .isEqualTo(DOCUMENT);
         assertThatThrownBy(() -> defaultEncryption.decrypt("state", rewritten, "f"))
                 .isInstanceOf(UserError.class);
@@ -211,7 +217,8 @@ class StateEncryptionTest {
 
     @Test
     void encrypts_with_the_recommended_parameters() {
-        StateEncryption recommended = StateEncryption.with(new Passphrase("correct horse battery"));
+        StateEncryption recommended =
+                new StateEncryption(Optional.of(new Passphrase("correct horse battery")), List.of(), false);
 
         String stored = new String(recommended.encrypt(CONTEXT, DOCUMENT), StandardCharsets.UTF_8);
 

@@ -11,14 +11,17 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyBundleTest {
-    private static final StateEncryption ENCRYPTION = StateEncryption.with(new Passphrase("not-a-secret-fixture"));
+    private static final StateEncryption ENCRYPTION =
+            new StateEncryption(Optional.of(new Passphrase("not-a-secret-fixture")), List.of(), false);
     private static final String CA = "tls/authority.json";
 
     private static KeyBundle bundle(String name, String content) {

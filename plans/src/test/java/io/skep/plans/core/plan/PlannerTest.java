@@ -49,7 +49,7 @@ class PlannerTest {
         State state = new State("lineage", 3, "test", storedResources, new TreeMap<>());
         return new Planner(
                         CoreFixture.TYPES,
-                        PlanRules.of(rules),
+                        new PlanRules(rules, List.of(), List.of(), List.of()),
                         new FakeValueResolver(Map.of()),
                         new SecretDigest("lineage"))
                 .plan(desired.topology(), state, Observations.withoutSilence(observed), PlanOptions.DEFAULT);

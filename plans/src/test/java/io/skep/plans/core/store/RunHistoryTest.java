@@ -106,7 +106,7 @@ class RunHistoryTest {
             backend.put("run-4.json", stored.readAllBytes());
         }
         ReleaseOrigin origin = new ReleaseOrigin(
-                GitCommit.parse("ab".repeat(20) + "-dirty"), "ann", Instant.parse("2026-01-01T00:00:00Z"));
+                Optional.of(new GitCommit("ab".repeat(20), true)), "ann", Instant.parse("2026-01-01T00:00:00Z"));
 
         assertThat(store.history().find(4).runs().getFirst().releases())
                 .containsExactly(new RunRelease("service web", new Release(2, 1, Optional.of(origin)), false));

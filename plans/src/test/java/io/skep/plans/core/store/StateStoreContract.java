@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class StateStoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(60);
 
-    private static final StateEncryption ENCRYPTION = StateEncryption.with(new Passphrase("correct horse battery"));
+    private static final StateEncryption ENCRYPTION =
+            new StateEncryption(Optional.of(new Passphrase("correct horse battery")), List.of(), false);
     private static final StateCodec CODEC = new StateCodec(new ResourceTypes(List.of()), ENCRYPTION);
     private static final String KEY = "keys/a_ed25519";
     private static final Address HOST = Address.of("host", "a");

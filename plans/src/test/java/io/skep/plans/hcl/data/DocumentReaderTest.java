@@ -22,7 +22,7 @@ class DocumentReaderTest {
         Document document = reader.read(file, "x.yml").orElseThrow();
         assertThat(SyntaxPrinter.print(document.body())).isEqualTo("a = 'é'");
         assertThat(document.source().name()).isEqualTo("x.yml");
-        assertThat(diagnostics.isEmpty()).isTrue();
+        assertThat(diagnostics.list()).isEmpty();
     }
 
     @Test

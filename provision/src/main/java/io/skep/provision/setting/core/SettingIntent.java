@@ -51,10 +51,6 @@ public record SettingIntent(
         return new SettingIntent(phase, ignored, leaving, coming, differs, sensitive, login, owner);
     }
 
-    public SettingIntent withSensitive(boolean other) {
-        return new SettingIntent(phase, ignored, dropped, arriving, differs, other, login, owner);
-    }
-
     public SettingIntent alsoIgnoring(List<String> fields) {
         List<String> all = Stream.concat(ignored.stream(), fields.stream()).toList();
         return new SettingIntent(phase, all, dropped, arriving, differs, sensitive, login, owner);

@@ -65,7 +65,9 @@ class RealPackageCacheTest {
             Path key = host.newAuthorizedKey(name, "-t", "ed25519");
             FakeHostContext context = new FakeHostContext(directory)
                     .withCache(directory.resolve("cache"))
-                    .withHost(name, connections.connect(name, host.endpoint("admin", key), Duration.ofSeconds(30)));
+                    .withHost(
+                            name,
+                            connections.connect(name, host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {}));
 
             installing(Address.of("engine", name), Entries.NONE).run(context);
 

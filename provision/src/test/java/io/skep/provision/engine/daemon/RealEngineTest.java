@@ -81,7 +81,8 @@ class RealEngineTest {
         host = LabHost.start("engine", directory);
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         connections = TestConnections.open(Optional.empty());
-        Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+        Connection connection =
+                connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
         context = new FakeHostContext(directory).withHost("real", connection);
         SmallArchive.write(directory.resolve("small.tar"), "small:1", "one");
     }

@@ -58,7 +58,8 @@ class RealUntidyHostTest {
         try (LabHost host = LabHost.start(image, "untidy", directory);
                 SshConnections connections = TestConnections.open(Optional.empty())) {
             Path key = host.newAuthorizedKey("key", "-t", "ed25519");
-            Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
+            Connection connection =
+                    connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {});
             FakeHostContext context = new FakeHostContext(directory).withHost("real", connection);
             host.exec(CUSTOMIZE_HOST);
             EngineHost engine = EngineHost.of(context, ENGINE);

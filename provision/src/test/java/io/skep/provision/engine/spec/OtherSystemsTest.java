@@ -133,7 +133,7 @@ class OtherSystemsTest {
         Path key = host.newAuthorizedKey("key", "-t", "ed25519");
         try (SshConnections connections = TestConnections.open(Optional.empty())) {
             Transcript transcript = Transcript.recording(
-                    connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
+                    connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30), _ -> {}));
             runLifecycle(system, transcript);
             if ("write".equals(System.getProperty("skep.transcripts"))) {
                 RecordingFile.write(system.recording(), transcript.text());

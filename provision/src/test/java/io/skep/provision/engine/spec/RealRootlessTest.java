@@ -62,7 +62,10 @@ class RealRootlessTest {
         host.exec("useradd -m -K SUB_UID_COUNT=0 -K SUB_GID_COUNT=0 ann");
         connections = TestConnections.open(Optional.empty());
         Connection connection = connections.connect(
-                "real", host.endpoint("admin", host.newAuthorizedKey("key", "-t", "ed25519")), Duration.ofSeconds(30));
+                "real",
+                host.endpoint("admin", host.newAuthorizedKey("key", "-t", "ed25519")),
+                Duration.ofSeconds(30),
+                _ -> {});
         context = new FakeHostContext(directory).withHost("real", connection);
     }
 

@@ -167,7 +167,7 @@ class CertificatesTest extends SshServerFixture {
 
     private String runEcho(Endpoint endpoint) throws Exception {
         return connections
-                .connect("alpha", endpoint, Duration.ZERO)
+                .connect("alpha", endpoint, Duration.ZERO, _ -> {})
                 .query(Command.readOnly("echo", "here"))
                 .stdout()
                 .strip();

@@ -266,7 +266,7 @@ class LoginMethodsTest {
             Thread sshStarter =
                     Thread.ofVirtual().start(() -> booting.exec("sleep 2; systemctl unmask ssh; systemctl start ssh"));
 
-            assertThatThrownBy(() -> connections.connect("penalties", endpoint, Duration.ofMinutes(2)))
+            assertThatThrownBy(() -> connections.connect("penalties", endpoint, Duration.ofMinutes(2), _ -> {}))
                     .hasMessageContaining("check user and key");
 
             sshStarter.join();
@@ -303,7 +303,7 @@ class LoginMethodsTest {
         Endpoint wrong = host.endpoint("ann", authorizedKey).with(passwords("correct horse", "battery staple"));
 
         assertThat(effectiveUser(right)).isEqualTo("root");
-        Connection connection = connections.connect("login", right, BOOT_TIMEOUT);
+        Connection connection = connections.connect("login", right, BOOT_TIMEOUT, _ -> {});
         connection.upload("first\nlast".getBytes(StandardCharsets.UTF_8), "/root/uploaded", "0600");
         assertThat(connection.download("/root/uploaded"))
                 .hasValueSatisfying(
@@ -360,12 +360,13 @@ class LoginMethodsTest {
     }
 
     private String effectiveUser(Endpoint endpoint) throws Exception {
-        Connection connection = connections.connect("login", endpoint, BOOT_TIMEOUT);
+        Connection connection = connections.connect("login", endpoint, BOOT_TIMEOUT, _ -> {});
         return connection.query(Command.readOnly("id", "-un")).stdout().strip();
     }
 
     private RemoteException connectFailure(Endpoint endpoint) {
-        return catchThrowableOfType(RemoteException.class, () -> connections.connect("login", endpoint, Duration.ZERO));
+        return catchThrowableOfType(
+                RemoteException.class, () -> connections.connect("login", endpoint, Duration.ZERO, _ -> {}));
     }
 
     private static void addToAgent(Path socket, Path key) {

@@ -78,7 +78,8 @@ class ConnectFailuresTest {
                 Optional.of(Path.of("key")),
                 new HostTrust.Fingerprint("SHA256:" + "a".repeat(43)));
         try (SshConnections connections = TestConnections.open(Optional.empty())) {
-            return catchThrowableOfType(RemoteException.class, () -> connections.connect("bravo", endpoint, timeout));
+            return catchThrowableOfType(
+                    RemoteException.class, () -> connections.connect("bravo", endpoint, timeout, _ -> {}));
         }
     }
 

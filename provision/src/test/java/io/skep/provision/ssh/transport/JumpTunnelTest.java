@@ -150,7 +150,7 @@ class JumpTunnelTest {
     }
 
     private Connection connect(String name, Endpoint endpoint) throws Exception {
-        return connections.connect(name, endpoint, Duration.ZERO);
+        return connections.connect(name, endpoint, Duration.ZERO, _ -> {});
     }
 
     private RemoteException connectFailure(Endpoint endpoint) {

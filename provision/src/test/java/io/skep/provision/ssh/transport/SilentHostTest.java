@@ -91,7 +91,7 @@ class SilentHostTest extends SshServerFixture {
         assertThat(answers()).isFalse();
         gate.opened.countDown();
 
-        connections.connect("alpha", endpoint, Duration.ofSeconds(30));
+        connections.connect("alpha", endpoint, Duration.ofSeconds(30), _ -> {});
 
         assertThat(answers()).isTrue();
     }

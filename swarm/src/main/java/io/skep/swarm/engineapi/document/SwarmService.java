@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A service, as a manager reports it. A field that the document does not have is an empty string or zero. */
 public record SwarmService(JsonNode json) implements SwarmObject {
@@ -91,6 +92,13 @@ public record SwarmService(JsonNode json) implements SwarmObject {
 
     public JsonNode spec() {
         return json.path("Spec");
+    }
+
+    /** Returns the parts of the spec that a task is created from, without one field of the task template. */
+    public JsonNode taskSpecWithout(String field) {
+        ObjectNode part = (ObjectNode) spec().deepCopy();
+        part.withObjectProperty("TaskTemplate").remove(field);
+        return part.retain("TaskTemplate", "EndpointSpec");
     }
 
     /** Returns the name of the service's stack, or an empty string. */

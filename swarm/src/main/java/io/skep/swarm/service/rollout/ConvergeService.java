@@ -26,6 +26,7 @@ import io.skep.swarm.service.rollout.RolloutMonitor.RolloutStatus;
 import io.skep.swarm.service.spec.JobRun;
 import io.skep.swarm.service.spec.ServiceSpec;
 import io.skep.swarm.service.task.GraceWait;
+import io.skep.swarm.service.task.LiveTask;
 import io.skep.swarm.service.writer.WriterUpdate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -218,7 +219,7 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
             ApplyContext context, RolloutMonitor monitor, GraceWait oldTasks, RolloutSnapshot snapshot)
             throws InterruptedException {
         if (snapshot.runningTasks().size() < snapshot.desiredCount()
-                && oldTasks.isWaitingFor(dockerName(), snapshot.stopping(), snapshot.hostnames())) {
+                && oldTasks.isWaitingFor(LiveTask.listed(dockerName(), snapshot.stopping(), snapshot.hostnames()))) {
             monitor.restartTimeLimits(context.now());
         }
         RolloutStatus status = monitor.evaluate(snapshot, context.now());

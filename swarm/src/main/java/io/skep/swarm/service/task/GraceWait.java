@@ -74,16 +74,8 @@ public final class GraceWait {
         return live;
     }
 
-    /**
-     * Returns whether one of a service's stopping tasks has time left, and reports on them. This serves a caller that polls by itself.
-     *
-     * @param hostnames the hosts' names by node ID
-     */
-    public boolean isWaitingFor(String service, List<SwarmTask> stopping, Map<String, String> hostnames) {
-        return isWaitingFor(LiveTask.listed(service, stopping, hostnames));
-    }
-
-    private boolean isWaitingFor(List<LiveTask> live) {
+    /** Returns whether one of these stopping tasks has time left, and reports on them. */
+    public boolean isWaitingFor(List<LiveTask> live) {
         Instant now = context.now();
         live.forEach(task -> firstSeen.putIfAbsent(task.id(), now));
         List<LiveTask> inPeriod =

@@ -15,10 +15,10 @@ import java.util.Optional;
  * @param listed what the managers know. A new leader deletes the tasks of a removed service, although they may still be stopping.
  * @param container its running container, if the node's own engine has listed one
  */
-record LiveTask(String id, String name, Optional<SwarmTask> listed, Optional<ListedContainer> container) {
+public record LiveTask(String id, String name, Optional<SwarmTask> listed, Optional<ListedContainer> container) {
 
     /** Returns those of a service's tasks that are on one of the given nodes, whose names are keyed by ID. */
-    static List<LiveTask> listed(String service, List<SwarmTask> tasks, Map<String, String> hostnames) {
+    public static List<LiveTask> listed(String service, List<SwarmTask> tasks, Map<String, String> hostnames) {
         return tasks.stream()
                 .filter(task -> hostnames.containsKey(task.nodeId()))
                 .map(task -> new LiveTask(

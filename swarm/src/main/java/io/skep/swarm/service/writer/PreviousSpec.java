@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The spec to which a failed update goes back: the one before it, with all that the update has done to keep the service's data. */
@@ -45,7 +44,9 @@ public final class PreviousSpec {
         for (String tie : newTies(service, previous, newTasks)) {
             spec.withArray("/TaskTemplate/Placement/Constraints").add(tie);
         }
-        return Optional.of(previous).filter(_ -> !EngineJson.isEquivalent(tasksOf(previous), tasksOf(service)));
+        return Optional.of(previous)
+                .filter(_ -> !EngineJson.isEquivalent(
+                        previous.taskSpecWithout("ForceUpdate"), service.taskSpecWithout("ForceUpdate")));
     }
 
     /** Returns the constraints by which the update has tied the service to data that it had before. */
@@ -63,11 +64,5 @@ public final class PreviousSpec {
                 .filter(constraint ->
                         gates.contains(constraint) || (keepsPin && constraint.startsWith(NodeDocument.HOST_CONSTRAINT)))
                 .toList();
-    }
-
-    private static JsonNode tasksOf(SwarmService service) {
-        ObjectNode part = (ObjectNode) service.spec().deepCopy();
-        part.withObjectProperty("TaskTemplate").remove("ForceUpdate");
-        return part.retain("TaskTemplate", "EndpointSpec");
     }
 }

@@ -126,7 +126,9 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
                 || SoleWriter.waitsForPort(Placement.of(service), Placement.of(after))) {
             return false;
         }
-        boolean replacesTasks = !keepsTasks && !EngineJson.isEquivalent(taskPart(service), taskPart(after));
+        // A change of the placement only moves tasks to other nodes.
+        boolean replacesTasks = !keepsTasks
+                && !EngineJson.isEquivalent(service.taskSpecWithout("Placement"), after.taskSpecWithout("Placement"));
         if (!replacesTasks && !service.hasUnfinishedUpdate()) {
             return false;
         }
@@ -142,13 +144,6 @@ public record WriterUpdate(ApplyContext context, EngineApi manager, SwarmService
 
     private boolean isSlow(TaskTemplate template) {
         return SoleWriter.outlastsSwarm(template.stopGracePeriod(DefaultStopTimeout.of(context)));
-    }
-
-    /** Returns what Swarm replaces a task on its own node for. A change of the placement only moves tasks to other nodes. */
-    private static JsonNode taskPart(SwarmService service) {
-        ObjectNode part = (ObjectNode) service.spec().deepCopy();
-        part.withObjectProperty("TaskTemplate").remove("Placement");
-        return part.retain("TaskTemplate", "EndpointSpec");
     }
 
     private void awaitTasks(Predicate<SwarmTask> selected) throws RemoteException, InterruptedException {

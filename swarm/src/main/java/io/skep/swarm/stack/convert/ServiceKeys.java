@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -54,10 +53,10 @@ public final class ServiceKeys {
             "userns_mode",
             "uts");
 
-    private static final Map<String, Reason> UNSUPPORTED = unsupportedReasons();
+    static final Map<String, Reason> UNSUPPORTED = unsupportedReasons();
 
     /** The keys whose value decides whether ignoring them matters. */
-    private static final Map<String, Function<Mapping, Optional<Reason>>> UNSUPPORTED_VALUES = Map.of(
+    static final Map<String, Function<Mapping, Optional<Reason>>> UNSUPPORTED_VALUES = Map.of(
             "network_mode", NetworkModes::whyUnsupported,
             "pull_policy", ServiceKeys::pullPolicyReason,
             "restart", ServiceKeys::restartReason,
@@ -149,14 +148,6 @@ public final class ServiceKeys {
             case "nvidia" -> Optional.of(hostAccess(text));
             default -> Optional.of(Reason.isolation(text));
         };
-    }
-
-    /** Returns the keys that are reported, at least with some values. */
-    static Set<String> reported() {
-        TreeSet<String> keys = new TreeSet<>(UNSUPPORTED.keySet());
-        keys.addAll(UNSUPPORTED_VALUES.keySet());
-        keys.add("volumes_from");
-        return keys;
     }
 
     /** Reports the keys of a service that a swarm does not support, if ignoring them may matter. */

@@ -44,7 +44,7 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
     /** A path on a file server that is down blocks. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Command PROBE = Command.readOnly("sh", "-c", SCRIPT).withTimeout(TIMEOUT);
+    static final Command PROBE = Command.readOnly("sh", "-c", SCRIPT).withTimeout(TIMEOUT);
 
     /** The same under a name, by which a simulated host knows that it stands for a machine whose image nobody has seen. */
     private static final Command NEW_MACHINE_PROBE =
@@ -89,11 +89,7 @@ public record BindSurvey(Map<Address, Set<String>> missing) {
         }
     }
 
-    static Command command(List<String> sources) {
-        return withSources(PROBE, sources);
-    }
-
-    private static Command withSources(Command probe, List<String> sources) {
+    static Command withSources(Command probe, List<String> sources) {
         return probe.withInput(sources.stream()
                 .map(source -> source.replace("\\", "\\\\").replace("\n", "\\n") + "\n")
                 .collect(Collectors.joining())

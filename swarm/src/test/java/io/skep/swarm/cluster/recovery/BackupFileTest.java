@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("tools")
 class BackupFileTest {
 
-    private static final StateEncryption KEY = StateEncryption.with(new Passphrase("a passphrase for tests"));
+    private static final StateEncryption KEY =
+            new StateEncryption(Optional.of(new Passphrase("a passphrase for tests")), List.of(), false);
     private static final String UNLOCK_KEY = "SWMKEY-1-canaryOfTheUnlockKey";
 
     @TempDir
@@ -70,7 +72,9 @@ class BackupFileTest {
         backup(completeArchive()).write(file(), KEY);
         List<String> lines = Files.readAllLines(file());
 
-        assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.with(new Passphrase("another passphrase"))))
+        assertThatThrownBy(() -> BackupFile.read(
+                        file(),
+                        new StateEncryption(Optional.of(new Passphrase("another passphrase")), List.of(), false)))
                 .hasMessageContaining("No configured key decrypts shop.backup");
         assertThatThrownBy(() -> BackupFile.read(file(), StateEncryption.NONE)).hasMessageContaining("is encrypted");
         Files.write(file(), List.of(lines.get(0), lines.get(1), lines.get(3), lines.get(2)));

@@ -213,7 +213,9 @@ class ServiceKeysTest {
         schema().at("/definitions/service/properties").propertyNames().forEach(schemaKeys::add);
         schemaKeys.remove("extends"); // resolved before conversion
 
-        Set<String> classified = new TreeSet<>(ServiceKeys.reported());
+        Set<String> classified = new TreeSet<>(ServiceKeys.UNSUPPORTED.keySet());
+        classified.addAll(ServiceKeys.UNSUPPORTED_VALUES.keySet());
+        classified.add("volumes_from");
         classified.addAll(CONVERTED);
         classified.addAll(IGNORED);
 

@@ -29,7 +29,7 @@ class BindSurveyTest {
         missing.add(Files.createSymbolicLink(directory.resolve("link"), Path.of("nowhere"))
                 .toString());
         sources.addAll(missing);
-        Command command = BindSurvey.command(sources);
+        Command command = BindSurvey.withSources(BindSurvey.PROBE, sources);
 
         Process shell = new ProcessBuilder("sh", "-c", command.line()).start();
         try (OutputStream input = shell.getOutputStream()) {

@@ -44,7 +44,7 @@ final class SlowApply {
         Components components = new Components(
                 List.of(new NapType()),
                 List.of(new NapBlock()),
-                PlanRules.of(List.of()),
+                new PlanRules(List.of(), List.of(), List.of(), List.of()),
                 (_, _) -> new NoHostConnections());
         System.exit(Main.run(
                 List.of(args),

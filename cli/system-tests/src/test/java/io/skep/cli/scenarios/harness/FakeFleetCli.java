@@ -114,7 +114,7 @@ public final class FakeFleetCli {
         return new Components(
                 List.of(new FakeType("thing")),
                 List.of(new ThingBlock()),
-                PlanRules.of(List.of(new NoSquaresRule())),
+                new PlanRules(List.of(new NoSquaresRule()), List.of(), List.of(), List.of()),
                 (_, _) -> new FleetConnections());
     }
 

@@ -9,6 +9,7 @@ import io.skep.cli.simulation.SimulationHarness;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.refresh.RefreshOperation;
 import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.runtime.DeferredValues;
 import io.skep.plans.core.state.State;
 import io.skep.provision.problem.Problem;
 import java.util.List;
@@ -37,7 +38,12 @@ public final class AccurateHealthReports implements Invariant {
         }
         RefreshResult refresh = new RefreshOperation(harness.operationContext()).run(state.orElseThrow());
         // Omit the swarm's own report, so that a host does not count only because the managers happen to mention it.
-        ClusterReading cluster = ClusterReading.read(state.orElseThrow(), refresh);
+        ClusterReading cluster = ClusterReading.read(
+                state.orElseThrow(),
+                refresh,
+                DeferredValues.ofState((_, _) -> Optional.empty(), state.orElseThrow()),
+                List.of(),
+                /* risks= */ _ -> List.of());
         List<Problem> problems = ClusterHealth.judge(new HealthInputs(
                         state.orElseThrow(),
                         Optional.empty(),

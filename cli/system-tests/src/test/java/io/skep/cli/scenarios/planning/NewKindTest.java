@@ -8,6 +8,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.config.Declared;
 import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.Command;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A kind that skep has never heard of works in every command once it is registered. */
 class NewKindTest {
-    private static final Components COMPONENTS = Components.real().with(new NoticeType());
+    private static final Components COMPONENTS = withNotices(Components.real());
 
     private static final String TOPOLOGY = """
             skep { name = "shop" }
@@ -152,6 +154,13 @@ class NewKindTest {
     @BeforeEach
     void writeTopology() throws IOException {
         write(TOPOLOGY);
+    }
+
+    private static Components withNotices(Components real) {
+        List<ResourceType> types = new ArrayList<>(real.resourceTypes());
+        types.add(new NoticeType());
+        return new Components(
+                types, real.blocks(), real.rules(), real.connectionFactory(), real.providers(), real.stateStore());
     }
 
     @Test

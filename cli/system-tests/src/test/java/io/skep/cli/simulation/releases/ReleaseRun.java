@@ -7,6 +7,7 @@ import io.skep.cli.scenarios.harness.Operation;
 import io.skep.cli.scenarios.harness.ProcessLifetime;
 import io.skep.cli.scenarios.harness.Scenario.Violation;
 import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulation.CommandProcess;
 import io.skep.cli.simulation.releases.StackObserver.Snapshot;
 import io.skep.plans.backends.local.LocalStateStore;
 import io.skep.plans.core.state.State;
@@ -167,7 +168,7 @@ public final class ReleaseRun implements AutoCloseable {
                 directory,
                 Map.of("DOCKER_CONFIG", directory.toString()),
                 clock,
-                () -> components.with(storeOn(backend)));
+                () -> CommandProcess.withStore(components, storeOn(backend)));
         life = lifetime;
         Optional<Integer> exitCode;
         try {

@@ -116,7 +116,8 @@ public final class TypeConstraintParser {
         Value value =
                 evaluation.evaluate(defaultExpression, Scope.EMPTY).orElseThrow(EvaluationFailure::alreadyReported);
         return new TypeConstraint.Member(
-                type, TypeConversion.convert(value, type, "the default", defaultExpression.range()));
+                type,
+                TypeConversion.convert(value, type, "the default", defaultExpression.range(), /* sensitive= */ false));
     }
 
     private static Expression parseString(Literal.Text text) {

@@ -51,13 +51,9 @@ public final class TypeConversion {
     /**
      * Converts a value to a type. Object attributes that the type does not declare are dropped.
      *
+     * @param sensitive whether error messages must omit the value's map keys
      * @throws EvaluationFailure if the value cannot be converted
      */
-    static Value convert(Value value, TypeConstraint type, String path, SourceRange range) {
-        return convert(value, type, path, range, false);
-    }
-
-    /** Converts a value that may be sensitive. If it is, error messages omit its map keys. */
     public static Value convert(Value value, TypeConstraint type, String path, SourceRange range, boolean sensitive) {
         return new TypeConversion(range, sensitive).convertValue(value, type, path);
     }
