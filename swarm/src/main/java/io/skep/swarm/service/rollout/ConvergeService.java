@@ -59,9 +59,6 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
     private static final String STALLED =
             "An engine that could not record a task, as on a full disk, does not try again. Once the node works";
 
-    private static final String LOST = "The engine on %1$s has lost a task of %2$s, as it can on a full disk. The task"
-            + " holds its ports and reservations there. Make sure that the disk has room, and run `skep restart %1$s`.";
-
     @Override
     public String title() {
         return "Wait for service " + dockerName() + " to converge";
@@ -127,7 +124,10 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 .collect(Collectors.toSet());
         return manager.nodes().stream()
                 .filter(node -> node.isReady() && nodeIds.contains(node.id()))
-                .map(node -> NextStep.manual(LOST.formatted(NodeOutputs.nameOf(context, node), dockerName())))
+                .map(node -> NodeOutputs.nameOf(context, node))
+                .map(host -> NextStep.manual("The engine on " + host + " has lost a task of " + dockerName()
+                        + ", as it can on a full disk. The task holds its ports and reservations there."
+                        + " Make sure that the disk has room, and run `skep restart " + host + "`."))
                 .toList();
     }
 
