@@ -213,18 +213,7 @@ public final class SimulationHarness implements AutoCloseable {
                 return runProcess(operation, applied, applied.planOptions());
             }
             case "destroy" -> {
-                return runProcess(
-                        operation,
-                        EMPTY_SHAPE,
-                        new PlanOptions(
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                PlanOptions.Mode.DESTROY,
-                                false,
-                                true,
-                                false,
-                                operation.lostHosts()));
+                return runProcess(operation, EMPTY_SHAPE, operation.destroyOptions());
             }
             case "skep" -> {
                 return runCommand(operation);

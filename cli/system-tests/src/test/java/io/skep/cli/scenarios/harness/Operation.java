@@ -1,5 +1,6 @@
 package io.skep.cli.scenarios.harness;
 
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -120,6 +121,19 @@ public record Operation(String verb, String argument, int kill, String faults) {
             case "destroy" -> argument.isBlank() ? List.of() : List.of(Address.of("host", argument));
             default -> List.of();
         };
+    }
+
+    /** Returns the options of a {@code destroy}. */
+    public PlanOptions destroyOptions() {
+        return new PlanOptions(
+                List.of(),
+                List.of(),
+                List.of(),
+                PlanOptions.Mode.DESTROY,
+                /* forgetUnreachable= */ false,
+                /* refresh= */ true,
+                /* eraseVolumes= */ false,
+                lostHosts());
     }
 
     Operation withoutFaults() {

@@ -149,7 +149,9 @@ class LostHostTest extends FleetFixture {
         world.bringBack("bravo");
         edit("# no node", "swarm { role = \"manager\" }");
 
-        assertThat(unwrappedOutput(0, "apply", "-auto-approve")).containsOnlyOnce("for the old gossip");
+        // A line with the elapsed time may repeat the note.
+        assertThat(unwrappedOutput(0, "apply", "-auto-approve"))
+                .containsOnlyOnce("node.bravo: note: waiting 70 seconds for the old gossip");
 
         assertThat(rulesOf("alpha")).isEmpty();
         assertNoChanges();
