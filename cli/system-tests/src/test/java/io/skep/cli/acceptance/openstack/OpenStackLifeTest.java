@@ -88,6 +88,8 @@ class OpenStackLifeTest {
     private void createSwarm() throws Exception {
         writeApplication();
         skep.succeed("init", "-compose=compose.yaml", "-driver=openstack", "-count=2", "-open=8080");
+        // Emulated guests share the processors, and miss the default heartbeat while one of them sets up its networks.
+        Files.writeString(directory.resolve("swarm.hcl"), "swarm { dispatcher_heartbeat = \"20s\" }\n");
 
         assertThat(skep.succeed("plan")).contains("2 new hosts will be billed to OpenStack project shop");
         assertThat(apply()).contains("MTU of the link between the nodes, 1442");
