@@ -124,10 +124,12 @@ public record ConvergeService(Address address, Entries spec) implements ObjectSt
                 .collect(Collectors.toSet());
         return manager.nodes().stream()
                 .filter(node -> node.isReady() && nodeIds.contains(node.id()))
-                .map(node -> NodeOutputs.nameOf(context, node))
-                .map(host -> NextStep.manual("The engine on " + host + " has lost a task of " + dockerName()
-                        + ", as it can on a full disk. The task holds its ports and reservations there."
-                        + " Make sure that the disk has room, and run `skep restart " + host + "`."))
+                .map(node -> NextStep.manual("The engine on " + NodeOutputs.nameOf(context, node)
+                        + " has lost a task of " + dockerName() + ", as it can on a full disk."
+                        + " The task holds its ports and reservations there. Make sure that the disk has room, and "
+                        + NodeOutputs.nodeWithId(context, node.id())
+                                .map(managed -> "run `skep restart " + managed.label() + "`.")
+                                .orElse("restart that engine.")))
                 .toList();
     }
 

@@ -88,9 +88,34 @@ class FailedRolloutTest {
         assertThat(fleet.runSuccessfully("plan").contains("No changes")).isTrue();
     }
 
-    /** A real engine leaves a task "accepted" for good if its disk was full, even after the swarm has given the task up. */
     @Test
     void an_update_that_a_lost_task_blocks_names_the_restart_that_frees_its_port() throws IOException {
+        Fleet fleet = fleetWithLostTask();
+
+        fleet.edit("web:1", "web:2");
+        assertThat(fleet.runExpecting(11, "apply", "-auto-approve").replaceAll("\\s+", " "))
+                .containsOnlyOnce("has lost a task of web")
+                .containsPattern("The engine on (\\S+) has lost a task .* restart \\1`");
+
+        fleet.runSuccessfully("restart", "host.w[1]", "-auto-approve");
+        fleet.runSuccessfully("apply", "-auto-approve");
+    }
+
+    @Test
+    void the_advice_for_a_lost_task_names_no_command_if_skep_does_not_manage_the_node() throws IOException {
+        Fleet fleet = fleetWithLostTask();
+        fleet.edit("count = 2", "count = 1");
+        fleet.edit("swarm {}", "swarm {}\nremoved {\n from = host.w[1]\n lifecycle { destroy = false }\n}");
+        fleet.runSuccessfully("apply", "-auto-approve");
+
+        fleet.edit("web:1", "web:2");
+        assertThat(fleet.runExpecting(11, "apply", "-auto-approve"))
+                .containsPattern("The engine on w-1 has lost a task .* restart that engine")
+                .doesNotContain("skep restart");
+    }
+
+    /** A real engine leaves a task "accepted" for good if its disk was full, even after the swarm has given the task up. */
+    private Fleet fleetWithLostTask() throws IOException {
         Fleet fleet = new Fleet(directory, """
                 service "web" {
                   image    = "web:1"
@@ -123,14 +148,7 @@ class FailedRolloutTest {
                                 .put("State", "accepted")
                                 .put("Timestamp", fleet.clock.now().toString()));
         fleet.runSuccessfully("apply", "-auto-approve");
-
-        fleet.edit("web:1", "web:2");
-        assertThat(fleet.runExpecting(11, "apply", "-auto-approve").replaceAll("\\s+", " "))
-                .containsOnlyOnce("has lost a task of web")
-                .containsPattern("The engine on (\\S+) has lost a task .* restart \\1`");
-
-        fleet.runSuccessfully("restart", "host.w[1]", "-auto-approve");
-        fleet.runSuccessfully("apply", "-auto-approve");
+        return fleet;
     }
 
     @Test
