@@ -26,6 +26,7 @@ import io.skep.swarm.image.build.BuilderSetup;
 import io.skep.swarm.image.build.BuildsBeforeDisruptions;
 import io.skep.swarm.image.build.ImageBlock;
 import io.skep.swarm.image.build.ImageType;
+import io.skep.swarm.impact.ForgottenHosts;
 import io.skep.swarm.impact.HostForecast;
 import io.skep.swarm.impact.PlacementWarnings;
 import io.skep.swarm.impact.StandaloneCollisions;
@@ -178,6 +179,7 @@ public final class SwarmTypes {
         return List.of(
                 new ForbidSwarmReplacement(),
                 new RequireQuorum(),
+                new ForgottenHosts(),
                 new PlacementWarnings(),
                 new RenamedStacks(),
                 new LostValues(),
