@@ -79,11 +79,6 @@ public final class HookBlock implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public List<Resource> resources(EvaluatedBlock block) {
 
         validateCommand(block);

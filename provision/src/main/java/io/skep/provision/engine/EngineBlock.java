@@ -114,11 +114,6 @@ public final class EngineBlock implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public List<Resource> resources(EvaluatedBlock block) {
         requireShapes(block, "", block.body());
         EngineSpecReader.validate(block.body())

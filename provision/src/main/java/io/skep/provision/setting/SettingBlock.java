@@ -64,11 +64,6 @@ public final class SettingBlock implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public String defaultName(Address address) {
         return address.key()
                 .filter(key -> key.startsWith("\""))

@@ -86,11 +86,6 @@ public final class WireGuardBlock implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public Optional<Address> instanceOf(DeclaredBlock block, Address resource, Entries spec) {
         return Optional.of(HostSettings.blockInstanceOf(resource)).filter(_ -> resource.is(kind()));
     }

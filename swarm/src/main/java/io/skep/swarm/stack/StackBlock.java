@@ -142,11 +142,6 @@ public final class StackBlock implements BlockType, BlockType.Generating, BlockT
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public boolean consumesSensitive(String attribute) {
         return List.of(
                         "environment",

@@ -45,11 +45,6 @@ public final class SshBlock implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public List<Resource> resources(EvaluatedBlock block) {
         Value rotation = Values.entriesOf(block.body(), "rotate").get("key");
         SensitiveAttributes.reject(block, "rotate.key", rotation);

@@ -134,7 +134,9 @@ public interface BlockType {
      * Returns the names of the outputs that expressions may reference before the resource exists, as in {@code
      * host.web.address}.
      */
-    List<String> outputs();
+    default List<String> outputs() {
+        return List.of();
+    }
 
     /** Returns those of {@link #outputs()} that a block with these values has. */
     default List<String> outputs(Entries values) {

@@ -19,11 +19,6 @@ public record UnloadedType(String name) implements BlockType {
     }
 
     @Override
-    public List<String> outputs() {
-        return List.of();
-    }
-
-    @Override
     public List<Resource> resources(EvaluatedBlock block) {
         return List.of();
     }
