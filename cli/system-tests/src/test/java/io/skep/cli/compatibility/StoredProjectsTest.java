@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** The state, journal and saved plan in the projects of {@code stored.tar.gz} are still usable. */
+@Tag("long")
 class StoredProjectsTest {
     /** What version 2 of {@code adapt} gives a service that version 1 deployed. */
     private static final Set<String> TRANSLATED_FIELDS = Set.of("health", "network", "sysctls", "wait");

@@ -7,11 +7,13 @@ import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Providers' objects, the saved plans that change them, and the provider lock file are still usable. */
+@Tag("long")
 class StoredProvidersTest {
     @TempDir
     private Path target;

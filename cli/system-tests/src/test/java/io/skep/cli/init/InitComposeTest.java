@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep init -compose}, and what it writes on the simulated fleet. */
+@Tag("long")
 class InitComposeTest extends CommandFixture {
     private static final String SHOP = """
             name: shop

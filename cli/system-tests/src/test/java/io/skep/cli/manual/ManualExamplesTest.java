@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the examples of the README, the changelog and the manual on simulated hosts, and compares the output that they show. See
  * {@code docs/development/README.md}.
  */
+@Tag("long")
 class ManualExamplesTest {
     private static final boolean REWRITES_PAGES = "write".equals(System.getProperty("skep.docs"));
 

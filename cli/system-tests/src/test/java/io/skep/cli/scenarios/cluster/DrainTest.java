@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@code skep drain}, {@code skep activate} and {@code skep rebalance} on a simulated swarm of one manager and
  * three workers.
  */
+@Tag("long")
 class DrainTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

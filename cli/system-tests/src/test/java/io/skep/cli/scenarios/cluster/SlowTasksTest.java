@@ -12,11 +12,13 @@ import io.skep.swarm.engineapi.document.SwarmTask;
 import io.skep.swarm.fake.FakeEngine;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guarantee 27. The simulated tasks need seven minutes to stop, which is more than any time limit of a drain, removal or rollout. */
+@Tag("long")
 class SlowTasksTest {
     private static final String SETTINGS = " :version=27.5 :grace=10m";
     private static final String ONE_NODE = "alpha=manager +web=1" + SETTINGS;

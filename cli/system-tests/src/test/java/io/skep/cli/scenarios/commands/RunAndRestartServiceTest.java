@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code skep run}, {@code skep restart -service}, and the names by which commands find a service. */
+@Tag("long")
 class RunAndRestartServiceTest extends FleetFixture {
     private static final String SHARED = """
             secret "key" { value = sensitive(file("key")) }

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests planning, applying, rotating, renewing and removing TLS certificates for engines on simulated hosts. */
+@Tag("long")
 class TlsTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests rolling changes of engine versions and settings on a simulated swarm of three managers and four workers. The
  * service has one task per node. With fewer tasks, the join order would decide which nodes have none.
  */
+@Tag("long")
 class UpgradesTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

@@ -9,11 +9,13 @@ import io.skep.swarm.warning.ClusterWarnings;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the impact section and the grouping of identical changes, on three managers and six workers. */
+@Tag("long")
 class PlanImpactTest extends FleetFixture {
 
     private static final String TOPOLOGY = """

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what plans and states hold of the files that Compose services mount. */
+@Tag("long")
 class MountedFilesTest extends FleetFixture {
     private static final String PASSWORD = "plum-4711-tiger";
     private static final String SETTINGS = "password = " + PASSWORD + "\n"

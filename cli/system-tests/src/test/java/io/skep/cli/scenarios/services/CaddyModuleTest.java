@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what {@code skep/caddy} plans. {@code HttpsExampleTest} and {@code NewestCaddyTest} run it with Caddy. */
+@Tag("long")
 class CaddyModuleTest {
 
     private static final String SITE = "\"app.example.org\" = { service = \"api\", port = 8080 }";

@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans and applies host settings on the simulated fleet. The scripts themselves are tested on real hosts. */
+@Tag("long")
 class HostSettingsTest {
 
     private static final String MOTD = "file \"motd\" { path = \"/etc/motd\"  content = \"hello\\n\" }\n";

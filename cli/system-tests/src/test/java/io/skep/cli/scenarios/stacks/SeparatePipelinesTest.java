@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A clone that has only one application's secrets can release that application, and operate the cluster. */
+@Tag("long")
 class SeparatePipelinesTest {
     private static final String PASSWORD = "date-3344-stork";
     private static final String SHOP = "stack \"shop\" { compose = \"shop.yaml\" }\n";

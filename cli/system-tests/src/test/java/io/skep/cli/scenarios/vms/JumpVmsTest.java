@@ -6,9 +6,11 @@ import io.skep.drivers.warning.HostWarnings;
 import io.skep.plans.testing.ExpectedWarnings;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that the VM of a jump host changes alone, and never while a node behind it has its turn. */
+@Tag("long")
 class JumpVmsTest extends ProviderVmsFixture {
 
     private static final String JUMP = "jump { host = host.gate }";

@@ -10,12 +10,14 @@ import io.skep.swarm.warning.VolumeWarnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests volumes that are declared on a host, on three simulated managers. */
+@Tag("long")
 class DeclaredVolumesTest extends FleetFixture {
 
     private static final String VOLUME = """
