@@ -31,7 +31,7 @@ class KilledLeaveTest extends FleetFixture {
             host "lost" {
               driver "simulated" {}
               engine {}
-              swarm { role = "%s" } # lost
+              # membership
             }
             volume "db" {
               host = host.lost
@@ -97,15 +97,16 @@ class KilledLeaveTest extends FleetFixture {
 
     private void removeNodeOfLostHost(String role) throws IOException {
         skep = skep.with(Map.of("SKEP_VAR_password", "hunter-two"));
-        writeTopology(TOPOLOGY.formatted(role));
+        String membership = "swarm { role = \"" + role + "\" } # lost";
+        writeTopology(TOPOLOGY.replace("# membership", membership));
         succeed("apply", "-auto-approve");
         world.write("lost", DATA, "saved");
-        world.runBackupTimer("lost", "db").orElseThrow();
+        assertThat(world.runBackupTimer("lost", "db")).isPresent();
         world.write("lost", DATA, "saved, and later");
 
         world.takeDown("lost");
         edit("host = host.lost", "host = host.m[0]");
-        edit("swarm { role = \"" + role + "\" } # lost", "");
+        edit(membership, "");
         unwrappedOutput(6, "apply", "-auto-approve", "-lost=lost");
         assertThat(swarm().objects("nodes")).hasSize(2);
     }
