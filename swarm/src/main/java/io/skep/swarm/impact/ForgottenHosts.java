@@ -9,8 +9,8 @@ import io.skep.swarm.manager.Cluster;
 import java.util.List;
 
 /**
- * Rejects the removal of a running node whose host has left the state, as after {@code skep state rm}. A refresh takes
- * such a host for deleted, so its containers would run on outside the swarm, and its volumes would count as lost.
+ * Rejects the removal of a running node whose host has left the state, as after {@code skep state rm}, unless the
+ * swarm goes too. A refresh takes such a host for deleted, so its containers would run on outside the swarm.
  */
 public final class ForgottenHosts implements PlanCheck {
 
